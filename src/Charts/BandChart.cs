@@ -5,8 +5,8 @@ using System.Text;
 namespace Ocf.Charts;
 
 /// <summary>
-/// Renders the timeline of an outage, rehearsed or real, as HTML without scripts. Times are in
-/// <see cref="TimeSpan"/> ticks.
+/// Renders the timeline of an outage, rehearsed or real, as HTML without scripts. Each row has bands: labelled bars
+/// that each cover a period. The chart shows the time from <c>start</c> to <c>end</c>, in <see cref="TimeSpan"/> ticks.
 /// </summary>
 internal sealed class BandChart(long start, long end)
 {

@@ -102,13 +102,16 @@ internal static class CommandLine
         }
 
         var tree = BuildTree(terminal, args.FirstOrDefault());
+
         // A request for help on a command is rewritten to the form "COMMAND --help".
         var topic = HelpWords.FindTopic(tree, args);
         var words = topic is null ? HelpWords.TranslateVersion(args) : [.. topic, "--help"];
         var parsed =
             tree.Parse(VerbatimArguments.InsertOptionTerminator(tree, PcsSyntaxTranslator.Translate(tree, words)));
+        // The caller catches this exception, and leaves the command to the separate program ocf-testbed.
         if (parsed.CommandResult.Command is TestbedCommand) throw new TestbedNeeded();
         terminal.WrapLines(PrintsProse(parsed));
+
         // Help was requested for something that is no command.
         if (topic is not null && parsed.UnmatchedTokens.Count > 0) return ReportUsageError(parsed, terminal);
         if (parsed.Action is HelpAction && parsed.CommandResult.Command == tree)

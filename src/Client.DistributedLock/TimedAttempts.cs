@@ -4,8 +4,8 @@ using Ocf.Locks;
 namespace Ocf.Client.DistributedLock;
 
 /// <summary>
-/// Implements the timeouts of DistributedLock.Core by repeated attempts, because they may be longer than a node allows
-/// and must outlast a restart of the node.
+/// Implements the timeouts of the DistributedLock.Core library by repeating lock requests. One request is not enough,
+/// because a timeout may be longer than a node allows for a request, and the wait must outlast a restart of the node.
 /// </summary>
 internal static class TimedAttempts
 {

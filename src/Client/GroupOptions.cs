@@ -16,13 +16,15 @@ public sealed record GroupOptions
     /// <summary>Whether a client joins only after a member admits it (<see cref="GroupApplication"/>).</summary>
     public bool AsksMembers { get; init; }
 
-    /// <summary>Only for a <see cref="VotingGroup"/>: its voters decide on each new one, in several phases.</summary>
+    /// <summary>
+    /// Only for a <see cref="VotingGroup"/>: how its members vote, in several phases, on each client that asks to join.
+    /// </summary>
     public Admission? Admission { get; init; }
 
-    /// <summary>When the members in one partition of the network may act for the group.</summary>
+    /// <summary>The rule that decides whether the members in one network partition may act for the group.</summary>
     public GroupQuorum Quorum { get; init; }
 
-    /// <summary>The names of the nodes whose votes count for <see cref="Quorum"/>; none for all nodes.</summary>
+    /// <summary>The names of the nodes whose votes count for <see cref="Quorum"/>. Empty means all nodes.</summary>
     public IReadOnlyList<string> Voters { get; init; } = [];
 
     /// <summary>
@@ -45,8 +47,8 @@ public sealed record GroupOptions
     public bool SkipsOwnMessages { get; init; }
 
     /// <summary>
-    /// Whether this member discards all events, and so need not read. <see cref="Group.ReadAsync"/> then returns
-    /// nothing, and ends with the membership.
+    /// Whether this member discards all events, and so need not read. <see cref="Group.ReadAsync"/> then yields no
+    /// events, and completes when this client stops being a member.
     /// </summary>
     public bool IsSendOnly { get; init; }
 
@@ -95,9 +97,13 @@ public sealed record GroupOptions
 
     /// <summary>
     /// A callback for each event, which runs on a thread dedicated to this group. That saves several thread switches
-    /// per message. The handler may send, but must not wait for the group, because its messages are sent together only
-    /// after it has handled the current batch of events. <see cref="Group.ReadAsync"/> then returns no events: it ends
-    /// with the membership, or throws what the handler has thrown.
+    /// per message.
+    /// <para>
+    /// The handler may send messages, but must not wait for the group: the messages go out only after the handler has
+    /// processed the current batch of events.
+    /// </para>
+    /// With a handler, <see cref="Group.ReadAsync"/> yields no events. It completes when this client stops being a
+    /// member, or throws what the handler has thrown.
     /// </summary>
     public Action<Group, GroupEvent>? Handler { get; init; }
 
@@ -122,7 +128,7 @@ public sealed record GroupOptions
     }
 }
 
-/// <summary>When the members in one partition of the network may act for their group.</summary>
+/// <summary>The rule that decides whether the members in one network partition may act for their group.</summary>
 public enum GroupQuorum
 {
     /// <summary>Always. The members in each partition go on.</summary>

@@ -30,6 +30,7 @@ public sealed record MessageKey(string Text, string Node, ulong Life)
     {
         if (Text == "" || Node == "" || Life == 0)
             throw new ArgumentException("a key needs a text, a node and an incarnation; use MessageKey.CreateAsync");
+        // The limit is the same as for the idempotency key of a command to the replicated state.
         TextLimit.Check(Text, StateCommand.MaxOnce, "the key of a message");
         TextLimit.Check(Node, maxBytes: 255, "the name of a node");
         return new DeduplicationKey(Text, Node, Life);

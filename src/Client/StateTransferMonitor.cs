@@ -36,6 +36,7 @@ internal sealed class StateTransferMonitor(GroupReader reader, GroupOptions opti
 
     public void Dispose() => StopTimer();
 
+    /// <summary>Builds the error message. The donor is the member that was asked to send the state.</summary>
     private string DescribeFailure(string exceededLimit) => reader.StateDonor is { } donor
         ? $"the member {donor.Id} on {donor.Node} has not given the state {exceededLimit}; make sure that it "
             + $"reads its events, "

@@ -6,10 +6,12 @@ namespace Ocf.Generator;
 /// </summary>
 /// <param name="Keyword"><c>record</c> or <c>record struct</c>.</param>
 /// <param name="Tag">
-/// The number that begins its encoding. Null for a part, which only occurs inside other types.
+/// The number that begins the type's encoding. Null for a type that only occurs inside other types.
 /// </param>
 /// <param name="Since">The protocol level that introduced the type.</param>
-/// <param name="IsRecord">Whether it derives from the kernel's record type. This is not the C# keyword.</param>
+/// <param name="IsRecord">
+/// Whether the type derives from Ocf's base class <c>Record</c>, for data that a node stores on its disk.
+/// </param>
 /// <param name="HasWellFormedCheck">Whether the type has its own check that it is well-formed.</param>
 /// <param name="Retired">The numbers of removed fields.</param>
 /// <param name="ReleasedAt">The protocol levels at which it was released with fewer fields.</param>

@@ -7,9 +7,13 @@ namespace Ocf.Generator;
 /// <remarks>
 /// The format is that of Protocol Buffers, in which each value follows a key made of its field's number and wire type.
 /// The generated method declares a local for each field, reads keys in a loop with one <c>case</c> for each, and then
-/// calls the record's constructor. A field's cardinality is one value, an optional value, or a list. Its form says how
-/// one value is encoded. If the form "starts as null", the local is null until the field is read, and an absent field
-/// is either an error (if the form is required) or replaced by an empty value, in a local with the suffix "Whole".
+/// calls the record's constructor.
+/// <para>
+/// A field's <c>Cardinality</c> is one value, an optional value, or a list. Its <c>Form</c> says how one value is
+/// encoded. For some forms the local stays null until the field is read (<c>StartsAsNull</c>). If such a field is
+/// absent and required, decoding fails. If it is absent and not required, it gets an empty value: for a local
+/// <c>name</c>, the generated code declares <c>nameWhole</c>, which holds either the value read or the empty one.
+/// </para>
 /// </remarks>
 internal static class DecoderGenerator
 {
@@ -17,10 +21,13 @@ internal static class DecoderGenerator
     {
         code.Line($"public static {type.Name} Decode(ref global::Ocf.Kernel.WireReader reader)").Line("{");
         foreach (var field in type.Fields) AddLocal(code, field);
+
+        // The generated loop reads one field at a time. The key zero marks the end.
         code.Line("for (uint key; (key = reader.Key()) != 0;)").Line("{").Line("switch (key)").Line("{");
         foreach (var field in type.Fields) AddCases(code, field);
         code.Line("default:").Line("{").Line("reader.Skip(key);").Line("break;").Line("}");
         code.Line("}").Line("}").Line();
+
         // After the loop, the generated code completes the absent fields, and fails if a required one is missing.
         foreach (var field in type.Fields)
             if (field.Cardinality == Count.One && field.Form.StartsAsNull && !field.Form.IsRequired)
@@ -29,6 +36,8 @@ internal static class DecoderGenerator
             if (field.Cardinality == Count.One && field.Form.IsRequired)
                 code.Line($"if ({field.LocalName} is null) reader.Fail();");
         code.Line("if (reader.Failed) return default!;");
+
+        // Finally it constructs the record, and runs the record's own check if there is one.
         code.Line($"var made = new {type.Name}({string.Join(", ", type.Fields.Select(GetConstructorArgument))});");
         if (type.HasWellFormedCheck) code.Line("if (!made.IsWellFormed()) reader.Fail();");
         code.Line("return made;").Line("}");

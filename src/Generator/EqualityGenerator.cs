@@ -1,8 +1,8 @@
 namespace Ocf.Generator;
 
 /// <summary>
-/// Generates equality by contents for a declared type that has lists. For all other types the compiler's record
-/// equality already does that.
+/// Generates <c>Equals</c> and <c>GetHashCode</c> for a record that has list fields, so that lists are compared by
+/// their elements. The compiler's record equality would compare them by reference. Other records need nothing.
 /// </summary>
 internal static class EqualityGenerator
 {
@@ -13,8 +13,11 @@ internal static class EqualityGenerator
         var comparisons = type.Fields.Select(field => field.Cardinality == Count.List
             ? $"global::Ocf.Kernel.WireList.AreEqual(this.{field.Name}, other.{field.Name})"
             : $"this.{field.Name} == other.{field.Name}");
-        code.Line().Line($"public bool Equals({type.Name}{(isStruct ? "" : "?")} other) =>")
-            .Line($"    {(isStruct ? "" : "other is not null && ")}{string.Join("\n        && ", comparisons)};");
+        var parameterType = isStruct ? type.Name : $"{type.Name}?";
+        var nullCheck = isStruct ? "" : "other is not null && ";
+        code.Line().Line($"public bool Equals({parameterType} other) =>")
+            .Line($"    {nullCheck}{string.Join("\n        && ", comparisons)};");
+
         code.Line().Line("public override int GetHashCode()").Line("{").Line("var hash = 17UL;");
         // The hash covers only numbers and the lengths of lists. That is enough for equal values to have equal hashes.
         foreach (var field in type.Fields)

@@ -30,11 +30,15 @@ internal static class FormReader
             return (null, "is a payload: say how many bytes it may have, [Max(n)]");
         }
 
+        // The strings in a NumberForm are the C# type, the Protobuf type, the generated expression that reads a value,
+        // and the template of the expression that converts a value, {0}, to the unsigned number on the wire.
         if (GetNumberForm(type, typeName, max) is { } number) return (number, "");
         if (type.TypeKind == TypeKind.Enum) return GetEnumForm((INamedTypeSymbol)type, typeName, max);
         if (typeName == KernelNames.Message) return (new MessageForm(), "");
+        // An IPacked value, such as a set of nodes, is serialized as one unsigned number.
         if (type.AllInterfaces.Any(each => each.Name == "IPacked"))
             return (new NumberForm(typeName, "uint64", $"reader.Packed<{typeName}>()", "{0}.Packed"), "");
+        // A record with [Wire] is serialized as a nested message.
         if (type.GetAttributes().Any(each => each.AttributeClass?.ToDisplayString() == KernelNames.Wire))
             return (new PartForm(typeName, type.Name), "");
         return (null, $"cannot travel: it is a {type.ToDisplayString()}; "

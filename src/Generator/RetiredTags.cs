@@ -5,6 +5,10 @@ namespace Ocf.Generator;
 /// <summary>
 /// Checks that no number of a message or record is used twice, including the numbers of removed types.
 /// </summary>
+/// <remarks>
+/// A type's tag combines its family and its number: <c>family * FamilySize + number</c>. The tag of a removed type is
+/// retired, and must never be used again.
+/// </remarks>
 internal static class RetiredTags
 {
     /// <summary>

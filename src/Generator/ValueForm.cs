@@ -19,7 +19,10 @@ internal abstract record ValueForm(string Type, string ProtoType, string ReadExp
     /// <summary>Whether the decoder's local variable for such a field starts as null.</summary>
     public virtual bool StartsAsNull => false;
 
-    /// <summary>Returns code that writes the field, and omits it if it is zero or empty.</summary>
+    /// <summary>
+    /// Returns code that writes the field, and omits it if it is zero or empty. <paramref name="key"/> and
+    /// <paramref name="value"/> are C# expressions for the field's key and value.
+    /// </summary>
     public abstract string Write(string key, string value);
 
     /// <summary>Returns code that writes the field even if it is zero or empty, as for an element of a list.</summary>

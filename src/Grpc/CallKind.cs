@@ -8,8 +8,10 @@ internal enum CallKind
     /// </summary>
     Ping,
 
+    /// <summary>A single request that changes nothing.</summary>
     Read,
 
+    /// <summary>A single request that changes something.</summary>
     Change,
 
     /// <summary>A watch, subscription or job, which has a connection to the node for as long as it lasts.</summary>

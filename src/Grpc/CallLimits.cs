@@ -7,6 +7,10 @@ namespace Ocf.Grpc;
 /// Limits the number of open calls of one gRPC connection. Most calls need a connection to the node, and the node
 /// allows 1,024 connections for each access right. Without a limit, one remote client could lock the local ones out.
 /// </summary>
+/// <remarks>
+/// A "stream" is a watch, subscription or job. A "hold" is something that the client keeps, such as a lock. Any other
+/// call is a "request", except for pings, which have their own limit so that they never wait behind other calls.
+/// </remarks>
 internal sealed class CallLimits(ClientAccess right)
 {
     // Limits for one gRPC connection.

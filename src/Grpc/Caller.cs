@@ -27,8 +27,10 @@ internal sealed class Caller
 
     public Cluster Cluster { get; }
 
+    /// <summary>The locks, permits, leads, keys and jobs that this client holds.</summary>
     public OpenHolds Holds { get; } = new();
 
+    /// <summary>This client's pending <c>Take</c> calls, which wait for a job from a queue.</summary>
     public OpenTakes Takes { get; } = new();
 
     /// <summary>The name under which other clients and operators see this client.</summary>
@@ -40,6 +42,7 @@ internal sealed class Caller
     /// </summary>
     public void RequireAccess(ClientAccess right)
     {
+        // A client of the Unix socket has no certificate, so for it the comparison with null is false.
         if (_remote?.Access < right)
             throw Statuses.ToRpcException(
                 StatusCode.PermissionDenied,
@@ -78,8 +81,8 @@ internal sealed class Caller
     }
 
     /// <summary>
-    /// Breaks all connections to the node. The node treats that as the client's death, and marks the value blocks of
-    /// its locks as stale.
+    /// Breaks all connections to the node. The node treats that as the client's death, and marks the data that is
+    /// stored with the client's locks (their value blocks) as stale.
     /// </summary>
     public void Abort()
     {

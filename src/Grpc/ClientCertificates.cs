@@ -54,8 +54,14 @@ internal sealed partial class ClientCertificates
         var fingerprint = ComputeFingerprint(certificate.RawDataMemory.Span);
         refusal = $"{Folder} grants nothing to the certificate with the SHA-256 {fingerprint}";
         if (_byFingerprint.GetValueOrDefault(fingerprint) is not { } client) return null;
-        refusal = GetValidityError(certificate) is { } why ? $"{client.Name}: {why}" : "";
-        return refusal == "" ? client : null;
+        if (GetValidityError(certificate) is { } validityError)
+        {
+            refusal = $"{client.Name}: {validityError}";
+            return null;
+        }
+
+        refusal = "";
+        return client;
     }
 
     private static string ComputeFingerprint(ReadOnlySpan<byte> encoded) =>

@@ -12,9 +12,15 @@ using Ocf.Kernel;
 namespace Ocf.Grpc;
 
 /// <summary>
-/// Serves one gRPC connection as one client of the node. The client's holds are released when the connection ends. A
-/// connection that has used <c>ocf.proto</c> is closed when the node goes away.
+/// Serves one gRPC connection as one client of the node. Whatever the client holds, such as locks, is released when the
+/// connection ends.
 /// </summary>
+/// <remarks>
+/// The gateway is the process that translates gRPC for the node. A call reaches the node in one of two ways:
+/// <see cref="ForwardRequestAsync"/> passes a request of <c>ocf.proto</c> over a direct connection, and
+/// <see cref="Caller"/> makes calls through the .NET client library. Once the direct connection is open, the gRPC
+/// connection is closed when the node goes away.
+/// </remarks>
 /// <param name="remote">Null on a Unix socket, whose clients have the rights of the gateway.</param>
 internal sealed class ClientConnection(ClusterOptions options, ConnectionContext client, RemoteClient? remote)
 {
@@ -36,6 +42,7 @@ internal sealed class ClientConnection(ClusterOptions options, ConnectionContext
     /// </summary>
     public async Task ServeAsync(ConnectionDelegate serve, TimeSpan timeout)
     {
+        // The handlers of the gRPC calls find these objects among the features of their connection.
         client.Features.Set(this);
         client.Features.Set(_caller);
         client.Features.Set(new ReadBarrier(this, options.RequestTimeout));
@@ -55,8 +62,8 @@ internal sealed class ClientConnection(ClusterOptions options, ConnectionContext
     }
 
     /// <summary>
-    /// Closes the connections to the node before the client's, so that the node sees the client die, and not cancel its
-    /// calls.
+    /// Closes all connections. Those to the node are closed first, so that the node sees a dead client. In the other
+    /// order, the node would see the client cancel its calls.
     /// </summary>
     public void Abort()
     {
@@ -136,6 +143,7 @@ internal sealed class ClientConnection(ClusterOptions options, ConnectionContext
         await _sendLock.WaitAsync();
         try
         {
+            // A null request cancels the call with that number.
             if (_node is not null) await _node.SendAsync(request: null, cancellation: default, callNumber);
         }
         catch (ObjectDisposedException)

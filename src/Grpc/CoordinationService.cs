@@ -14,10 +14,9 @@ namespace Ocf.Grpc;
 /// documented in that file.
 /// </summary>
 /// <remarks>
-/// Each method runs its body through <c>ServeAsync</c>, which supplies a cluster client with the caller's rights, and a
-/// token that ends the call. A hold is a lock, semaphore permit, lead, ephemeral key or queue message that the caller
-/// has for as long as its streaming call stays open. The caller's <c>Holds</c> and <c>Takes</c> list its open calls by
-/// id, so that another call can release a hold, or withdraw a <c>Take</c> that is waiting for a queue message.
+/// Each method runs its body through <c>ServeAsync</c>, which supplies <c>cluster</c>, a client with the caller's
+/// rights, and <c>stop</c>, a token that ends the call. A hold is a lock, semaphore permit, lead, ephemeral key or
+/// queue message that the caller has for as long as its streaming call stays open.
 /// </remarks>
 internal sealed class CoordinationService : Coordination.CoordinationBase
 {
@@ -128,6 +127,7 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
         });
 
     public override Task<Empty> Release(ReleaseRequest request, ServerCallContext context) =>
+        // Holds lists the caller's open holds by id, so that this separate call can end one of them.
         ServeAsync(context, CallKind.Change, (_, stop) => GetCaller(context).Holds.ReleaseAsync(request.Id, stop));
 
     public override Task<Receipt> Publish(PublishRequest request, ServerCallContext context) =>
@@ -182,6 +182,7 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
         });
 
     public override Task Take(TakeRequest request, IServerStreamWriter<Job> stream, ServerCallContext context) =>
+        // Takes lists the caller's calls that wait for a queue message by id, so that Withdraw can end one of them.
         ServeAsync(context, CallKind.Stream, (cluster, stop) => GetCaller(context).Takes.RunAsync(
             request.Id, async withdrawn =>
             {

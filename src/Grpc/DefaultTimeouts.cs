@@ -8,10 +8,10 @@ using Ocf.Resources;
 namespace Ocf.Grpc;
 
 /// <summary>
-/// Fills in the timeouts of requests; most request types call theirs <c>Patience</c>. An absent timeout arrives as
-/// zero, with which a node would make the change and immediately answer that the outcome is unknown. So zero becomes
-/// the default timeout, and a negative value, which means no limit for a lock, becomes one hour. Locks and queries are
-/// left alone, because zero has its own meaning there.
+/// Fills in the timeouts of gRPC requests. Most request types call their timeout <c>Patience</c>. An absent timeout
+/// arrives as zero, with which a node would make the change and immediately answer that the outcome is unknown. So zero
+/// becomes the default timeout. A negative value asks for no limit, and becomes the maximum of one hour. Lock requests
+/// and queries are left alone, because zero has its own meaning there.
 /// </summary>
 internal static class DefaultTimeouts
 {

@@ -16,8 +16,8 @@ namespace Ocf.Grpc;
 internal static class Gateway
 {
     /// <summary>
-    /// The size limit of a request. The node closes a connection that sends too long a frame, and a frame also holds
-    /// the call's number.
+    /// The size limit of a request. The gateway forwards a request to the node in one frame, and the node closes a
+    /// connection whose frame is too long. 64 bytes are left for the rest of the frame, such as the call's number.
     /// </summary>
     private const int MaxRequestBytes = ClientFrames.MaxAsk - 64;
 
@@ -34,7 +34,8 @@ internal static class Gateway
         await using var server = await StartAsync(listen, tls, nodeOptions);
         Console.WriteLine($"listening on {(tls is null ? listen : server.Urls.Single())}");
         await using var stopRegistration = stop.Register(server.Lifetime.StopApplication);
-        // Await the reload loop, so that a gateway that can no longer revoke certificates stops serving.
+        // ReloadAsync loops until shutdown. Awaiting it makes its failure end the gateway, which must not go on serving
+        // when it can no longer learn of revoked certificates.
         if (tls is not null) await tls.ReloadAsync(server.Lifetime.ApplicationStopping);
         await server.WaitForShutdownAsync(stop);
     }
@@ -78,7 +79,8 @@ internal static class Gateway
 
     private static void ListenOnUnixSocket(KestrelServerOptions kestrel, string path, ClusterOptions nodeOptions)
     {
-        // Clients, and the gateway itself unless it has --socket, find the node by looking for such a file.
+        // Clients find the node by looking for a .sock file in the nodes' socket folder, and so does the gateway unless
+        // it was given --socket. They would mistake a gateway socket there for the node's.
         var looksLikeNodeSocket = Path.GetDirectoryName(path) == ClientFrames.SocketFolder && path.EndsWith(".sock");
         if (nodeOptions.Socket is null && looksLikeNodeSocket)
             throw new IOException("clients would take it for the socket of a node");

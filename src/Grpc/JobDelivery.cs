@@ -5,8 +5,8 @@ using Ocf.Groups;
 namespace Ocf.Grpc;
 
 /// <summary>
-/// Delivers a queue message that the gateway has taken for a client. The delivery counts as an attempt only if the
-/// client receives it.
+/// Delivers a job, which is a queue message that the gateway has dequeued for a gRPC client. The queue counts the
+/// attempts to process each message, and this delivery counts as one only if the client receives it.
 /// </summary>
 /// <param name="worker">The queue worker that holds the message.</param>
 /// <param name="message">The message to deliver.</param>
@@ -15,6 +15,8 @@ internal sealed class JobDelivery(QueueWorker worker, QueuedMessage message, Can
     : IAsyncDisposable
 {
     private readonly Lock _gate = new();
+
+    // Whether the job was never written to the client's stream, because the call had already been stopped.
     private bool _isUnsent;
     private Task? _workerDisposal;
 
@@ -48,6 +50,7 @@ internal sealed class JobDelivery(QueueWorker worker, QueuedMessage message, Can
         }
         finally
         {
+            // If the client has withdrawn its call, return the message to the queue at once.
             if (withdrawn.IsCancellationRequested) await DisposeAsync();
         }
     }

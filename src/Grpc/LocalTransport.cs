@@ -24,9 +24,10 @@ internal sealed class LocalTransport(IOptions<SocketTransportOptions> options, I
         return new Listener(sockets, await Listener.BindAsync(sockets, endpoint));
     }
 
+    /// <summary>Wraps Kestrel's listener, <paramref name="current"/>, and replaces it if its file is removed.</summary>
     private sealed class Listener(SocketTransportFactory sockets, IConnectionListener current) : IConnectionListener
     {
-        // Each client needs a second descriptor for its connection to the node.
+        // Clients may use half of the descriptors, because each needs a second one for its connection to the node.
         private readonly long _maxClientDescriptor = ReadDescriptorLimit() / 2;
         private readonly SemaphoreSlim _bindLock = new(1);
         private bool _isUnbound;
@@ -101,9 +102,9 @@ internal sealed class LocalTransport(IOptions<SocketTransportOptions> options, I
                 await current.UnbindAsync(stop);
                 while (true)
                 {
-                    var isRenewed = await TryRebindAsync();
-                    if (isRenewed is null) return null;
-                    if (isRenewed is true) break;
+                    var wasRecreated = await TryRebindAsync();
+                    if (wasRecreated is null) return null; // Kestrel has unbound the socket meanwhile.
+                    if (wasRecreated is true) break;
                     await Task.Delay(CheckInterval, stop);
                 }
             }

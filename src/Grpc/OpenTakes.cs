@@ -3,8 +3,9 @@ using Grpc.Core;
 namespace Ocf.Grpc;
 
 /// <summary>
-/// Tracks the pending <c>Take</c> calls of one connection, so that the client can withdraw them. Cancelling the call is
-/// not enough: the job may already be on its way, and only the client knows that no worker has seen the message.
+/// Tracks the pending <c>Take</c> calls of one gRPC connection, so that the client can withdraw them. A <c>Take</c>
+/// waits for the next job of a queue. Cancelling the gRPC call is not enough to withdraw it: a job may already be on
+/// its way to the client, and only the client knows that none of its workers has seen that job.
 /// </summary>
 internal sealed class OpenTakes
 {

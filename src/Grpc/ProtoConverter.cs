@@ -16,6 +16,7 @@ internal static class ProtoConverter
     /// </summary>
     private const int UpdateSplitBytes = 1 << 20;
 
+    /// <summary>Returns a required field's value. Protocol Buffers reads an absent field as empty or zero.</summary>
     public static string Required(string text, string field) => text != "" ? text : throw MissingFieldError(field);
 
     public static ulong Required(ulong number, string field) => number != 0 ? number : throw MissingFieldError(field);
@@ -67,6 +68,7 @@ internal static class ProtoConverter
             { HasText: true } => new(key, write.Text),
             { HasData: true } => new(key, null, new Payload(write.Data.Memory)),
             { HasInteger: true } => new(key, null, Integer: write.Integer),
+            // A write without any value deletes the key.
             { Delete: true } => new(key, null),
             _ => throw InvalidArgumentError("a write needs 'text', 'data', 'integer' or 'delete: true'"),
         };

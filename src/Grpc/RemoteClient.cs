@@ -11,13 +11,18 @@ namespace Ocf.Grpc;
 /// A TCP client, identified by its certificate. The gateway connects to the node on its behalf, and passes the client's
 /// name and right in the abstract address to which it binds the connection.
 /// </summary>
+/// <remarks>
+/// This is called delegation. A connection for the client alice is bound to <c>\0ocf/RIGHT/alice/GUID</c>, and the node
+/// reads that address to learn for whom the gateway acts. Before it relies on this, the gateway opens two test
+/// connections, called probes here, to check that the node supports delegation.
+/// </remarks>
 internal sealed record RemoteClient(string Name, ClientAccess Access)
 {
     /// <summary>The leading NUL puts a Unix socket address in Linux's abstract namespace, so it has no file.</summary>
     private const string AddressPrefix = "\0ocf/";
 
     /// <summary>
-    /// Allows only one probe at a time, because the addresses of probes are too short to be unique among many.
+    /// Allows only one probe at a time. A probe's address has just three random digits, so concurrent ones may collide.
     /// </summary>
     private static readonly SemaphoreSlim ProbeLock = new(1);
 
@@ -40,9 +45,8 @@ internal sealed record RemoteClient(string Name, ClientAccess Access)
     public override string ToString() => $"{Name} ({NameOf(Access)})";
 
     /// <summary>
-    /// Checks that the node supports delegation. A node of an earlier release ignores the client's address, and crashes
-    /// if it is longer than the node's own. So the probe uses a short address that names no right, which only a node
-    /// with delegation refuses.
+    /// Throws unless the node supports delegation. A node of an earlier release ignores the client's address, and
+    /// crashes if that address is longer than the node's own, so a real client's address cannot be used for the test.
     /// </summary>
     private static async Task EnsureDelegationAsync(string nodeSocketPath, CancellationToken cancellation)
     {
@@ -55,12 +59,16 @@ internal sealed record RemoteClient(string Name, ClientAccess Access)
             (string, DateTime)? socketIdentity =
                 target is { Exists: true } ? (nodeSocketPath, target.LastWriteTimeUtc) : null;
             if (socketIdentity is not null && socketIdentity == _lastProbedSocket) return;
+
+            // First probe: without an address, the node must grant the gateway's own user access.
             var gatewayHasAccess = await MayReadAsync(nodeSocketPath, localAddress: null, cancellation);
             if (!gatewayHasAccess)
                 throw new RequestRefusedException("'access' in the cluster file gives the gateway's user no right")
                 {
                     IsForbidden = true,
                 };
+
+            // Second probe: a short address that names no right. Only a node that supports delegation refuses it.
             var addressWithoutRight =
                 new UnixDomainSocketEndPoint(AddressPrefix + RandomNumberGenerator.GetHexString(3));
             var nodeIgnoresAddress = await MayReadAsync(nodeSocketPath, addressWithoutRight, cancellation);

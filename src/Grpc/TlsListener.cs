@@ -16,9 +16,13 @@ internal sealed class TlsListener(
     IPEndPoint address, SslStreamCertificateContext serverCertificate, ClientCertificates clients, TimeSpan timeout)
 {
     /// <summary>
-    /// Connection limits. The node allows 128 watching clients for each right, and local clients need some of those.
+    /// The limit of connections for each access level (read, use or administer), which messages call a "right". The
+    /// node allows 128 watching clients for each level, and local clients need some of those.
     /// </summary>
-    private const int MaxPerRight = 96, MaxPerCertificate = 32, MaxHandshakes = 128;
+    private const int MaxPerRight = 96;
+
+    private const int MaxPerCertificate = 32;
+    private const int MaxHandshakes = 128;
 
     /// <summary>Linux's <c>IPPROTO_TCP</c> and <c>TCP_USER_TIMEOUT</c>, for <c>setsockopt</c>.</summary>
     private const int TcpLevel = 6, TcpUserTimeout = 18;
@@ -34,7 +38,8 @@ internal sealed class TlsListener(
 
     public void Listen(KestrelServerOptions kestrel, ClusterOptions nodeOptions)
     {
-        // Kestrel sends a ping up to two seconds late. WatchedTransport waits for the answer.
+        // Kestrel pings an idle client, but up to two seconds late, so the delay is well below the timeout. Kestrel's
+        // own ping timeout is off, because WatchedTransport detects a client that does not answer.
         kestrel.Limits.Http2.KeepAlivePingDelay = timeout / 4;
         kestrel.Limits.Http2.KeepAlivePingTimeout = Timeout.InfiniteTimeSpan;
         kestrel.Listen(address, listener =>

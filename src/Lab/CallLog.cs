@@ -5,6 +5,10 @@ namespace Ocf.Lab;
 /// <summary>
 /// Reads the agent calls that <c>recorder.sh</c> has logged on all nodes, in the order in which they began.
 /// </summary>
+/// <remarks>
+/// The script logs two lines for each call, both of the form "NODE RESOURCE ACTION PID OUTCOME": one when the call
+/// begins, and one when it ends. Only in the second line is the outcome a number, which is the agent's exit code.
+/// </remarks>
 internal sealed class CallLog(LabCluster lab)
 {
     /// <summary>A recurring monitor that takes longer may hang, so the cluster is not at rest.</summary>
@@ -35,13 +39,14 @@ internal sealed class CallLog(LabCluster lab)
         {
             if (line.Split(' ') is not [var name, var resource, var action, var process, var outcome]) continue;
             var key = (Node: lab.Nodes.First(each => each.Name == name), process);
-            // A call logs one line when it begins and one when it ends. Only the second ends with a number.
             if (int.TryParse(outcome, CultureInfo.InvariantCulture, out var code))
             {
                 EndCall(key, code);
                 continue;
             }
 
+            // The line begins a call. The script has saved the call's environment in a file, which is not worth reading
+            // for a monitor that follows another monitor.
             var isRepeatedMonitor =
                 action == "monitor" && _lastEndedCalls.GetValueOrDefault((name, resource))?.Action == action;
             var environment =
@@ -51,6 +56,7 @@ internal sealed class CallLog(LabCluster lab)
             _calls.Add(started);
         }
 
+        // A call that is still open although its process has vanished was killed.
         foreach (var key in vanished) EndCall(key, code: null);
         IsBusy |= _openCalls.Values.Any(call => call.Action != "monitor" || Now - call.Begin > SlowMonitorSeconds);
     }
@@ -68,7 +74,8 @@ internal sealed class CallLog(LabCluster lab)
     }
 
     /// <summary>
-    /// Reads the <c>OCF_</c> variables from a file that <c>export -p</c> has written, and deletes the file.
+    /// Deletes a file that <c>export -p</c> has written, and returns its <c>OCF_</c> variables. If
+    /// <paramref name="shouldRead"/> is false, the file is only deleted and the result is empty.
     /// </summary>
     private static Dictionary<string, string> ConsumeEnvironmentFile(string file, bool shouldRead)
     {

@@ -44,6 +44,7 @@ internal sealed class LabAgents
         foreach (var agent in (string[])[PlainAgent, PromotableAgent])
             LabScripts.Install(
                 Path.Combine(agents, agent),
+                // The wrapper calls the shell function 'serve' to carry out an action. Here it runs the real agent.
                 CreateWrapperScript($"serve() {{ OCF_ROOT=/usr/lib/ocf {realAgentFolder}/{agent} $action; }}"));
         LabScripts.Install(
             Path.Combine(agents, RecorderAgent),
@@ -103,8 +104,9 @@ internal sealed class LabAgents
     }
 
     /// <summary>
-    /// Returns the path of a resource's state file inside the machine. The name includes a hash of the scenario's
-    /// parameters, so an agent that is called with other parameters does not find the instance.
+    /// Returns the path of a resource's state file inside the machine. The name usually includes a hash of the
+    /// scenario's parameters, so an agent that is called with other parameters does not find the instance. There is no
+    /// hash for a resource without parameters, or for an instance of a unique clone or a bundle.
     /// </summary>
     public static string StateFile(Resource resource, bool isRecording)
     {
@@ -174,6 +176,7 @@ internal sealed class LabAgents
             var path = Path.Combine(FaultFolder, $"{subject}.{action}.{recurrence}{_faultFileCount++}");
             var duration = _lab.RandomSource.DrawTime(fault.Duration);
             var seconds = duration.TotalSeconds.ToString("0.000", CultureInfo.InvariantCulture);
+            // The wrapper script reads these three words into its variables 'how', 'code' and 'takes'.
             File.WriteAllText(path, $"{faultWord} {fault.ExitCode} {seconds}\n");
             files.Add(path);
         }
@@ -183,10 +186,15 @@ internal sealed class LabAgents
 
     /// <summary>Returns the wrapper script for an agent.</summary>
     /// <remarks>
-    /// The script's <c>say</c> appends a line to the action log, except for monitors and meta-data. The loop applies
-    /// the first fault file of this node, resource and action, as <see cref="InjectFault"/> wrote it. Unless the fault
-    /// exits or hangs, the script then runs the action. A "partial" fault lets it run, but replaces its exit code. The
-    /// script's own braces are written as interpolated one-character strings, because the literal is interpolated.
+    /// <list type="number">
+    /// <item>The script finds the resource's id in the path of the state file.</item>
+    /// <item>Its loop looks for a fault file (<c>token</c>) for this node, resource and action, as written by
+    /// <see cref="InjectFault"/>. The first such file is applied. The faults "exit" and "hang" end the script there,
+    /// "slow" delays the action, and "partial" replaces the action's exit code.</item>
+    /// <item>The script runs the action by calling <c>serve</c>.</item>
+    /// </list>
+    /// The function <c>say</c> appends a line to the action log, except for monitors and meta-data. The C# literal is
+    /// interpolated, so each brace of the script itself is written as an interpolated one-character string.
     /// </remarks>
     /// <param name="agent">Shell code that defines <c>serve</c>, which carries out the action.</param>
     private string CreateWrapperScript(string agent) => $"""

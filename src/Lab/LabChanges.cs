@@ -98,6 +98,7 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
 
         var isApplied = result.Output.Contains(" is in force\n", StringComparison.Ordinal)
             || result is { End: ChildEnd.Exited, Code: 0 };
+        // A change can be in force although the command failed afterwards, so its output counts as well as its code.
         if (isApplied)
         {
             UpdateExpectations(pending);
@@ -129,6 +130,7 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
     private void UpdateExpectations(RequestedChange pending)
     {
         lab.Deployed = lab.Deploy(pending.Edited, pending.Change);
+        // Strip the parts of the change that would remove, reorder, rename or regroup anything.
         var indexPreservingChange =
             pending.Change with { Removed = null, IsReversed = false, Devices = [], Alias = null, Groups = [] };
         lab.Cluster = indexPreservingChange.AppliedTo(pending.Edited);

@@ -16,6 +16,7 @@ internal sealed class LabClients(LabCluster lab) : IClientEnvironment, IDisposab
     /// <summary>The clients' requests and answers, as events for the record of the run.</summary>
     public List<RaisedEvent> ClientEvents { get; } = [];
 
+    /// <summary>By key: the clients that hold that entry, as the workloads record them.</summary>
     public SortedDictionary<string, List<EntryHolder>> Holders { get; } = new(StringComparer.Ordinal);
 
     /// <summary>Describes the first incorrect answer that a client received, or is null if there was none.</summary>
@@ -64,8 +65,8 @@ internal sealed class LabClients(LabCluster lab) : IClientEnvironment, IDisposab
 
     /// <summary>
     /// Delivers all pending answers to the clients, and returns false if there were none. It reads until every socket
-    /// is drained. Otherwise a new leader could appear to overlap the previous one, although that one's node had
-    /// notified it in time.
+    /// is drained. Otherwise a client could learn that it leads while the previous leader's notice of its loss is still
+    /// unread, and the checkers would wrongly see two leaders.
     /// </summary>
     public bool DeliverAnswers()
     {

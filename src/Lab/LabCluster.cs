@@ -8,7 +8,7 @@ namespace Ocf.Lab;
 /// <summary>
 /// A whole cluster of real processes on one machine: its network, nodes and power switches, and the operations that a
 /// scenario performs on them. It must be created inside the namespaces that <see cref="LabLauncher"/> sets up. All
-/// members run on the loop's thread unless stated otherwise.
+/// methods run on the thread of <see cref="Loop"/> unless stated otherwise.
 /// </summary>
 /// <remarks>
 /// A stack is the cluster software that the machines run: Ocf or Pacemaker. A comparison runs one scenario on both, and
@@ -48,7 +48,8 @@ internal sealed class LabCluster : IDisposable
         Nodes = [.. Cluster.Nodes.Select((node, i) => new LabNode(
             new NodeId((byte)i), node.Name, shell, Network.Plug, Path.Combine(folder, "nodes", node.Name), installed)
         {
-            // A script starts corosync and pacemakerd, and that starts the other daemons.
+            // How many levels of child processes count as part of the daemon. With Pacemaker, a script starts corosync
+            // and pacemakerd, and pacemakerd starts the other daemons.
             DaemonDepth = stack == LabStack.Pacemaker ? 2 : 0,
         })];
         Truth = new LabTruth(this, Agents.ActionLog, isStepDone);
@@ -166,7 +167,7 @@ internal sealed class LabCluster : IDisposable
         bool IsAnyDaemonDown() => Nodes.Any(node => node.DaemonProcessId == 0);
     }
 
-    /// <summary>Checks the machines; true if anything has changed.</summary>
+    /// <summary>Polls the machines and the agents' calls. Returns true if anything has changed.</summary>
     public bool Check()
     {
         if (!IsRecording && Pacemaker is null) return Truth.Check();

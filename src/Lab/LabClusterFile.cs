@@ -6,14 +6,21 @@ using Ocf.Scenarios;
 namespace Ocf.Lab;
 
 /// <summary>Writes the cluster of a scenario as the <c>cluster.yaml</c> that its nodes in the lab read.</summary>
+/// <remarks>
+/// The scenario's resource agents are replaced by agents that only keep a state file. If the run is "recording", to
+/// compare Ocf with Pacemaker, every resource gets the recorder instead: an agent that logs each call.
+/// </remarks>
 internal static class LabClusterFile
 {
     public static string NameOf(ClusterConfiguration cluster) => cluster.Name == "" ? "lab" : cluster.Name;
 
-    public static string Write(ClusterConfiguration deployed) => ClusterFileWriter.Write(deployed, "key");
+    public static string Write(ClusterConfiguration deployed) => ClusterFileWriter.Write(deployed, keyFile: "key");
 
-    /// <summary>Applies the change to the cluster, and substitutes the addresses and agents of the lab.</summary>
-    /// <param name="isRecording">Whether the recorder runs for each resource.</param>
+    /// <summary>
+    /// Returns the configuration that the lab's nodes run: <paramref name="edited"/> with <paramref name="change"/>
+    /// applied, and with the addresses and agents of the lab.
+    /// </summary>
+    /// <param name="isRecording">Whether every resource gets the recorder as its agent.</param>
     public static ClusterConfiguration Deploy(ClusterConfiguration edited, ClusterChange change, bool isRecording)
     {
         var cluster = change.AppliedTo(edited with
@@ -59,15 +66,16 @@ internal static class LabClusterFile
         if (resource.Parameters.Any(LabAgents.IsReloadable))
             yield return new("reloadable", string.Concat(resource.Parameters.Where(LabAgents.IsReloadable)));
         if (!resource.IsPromotable) yield break;
-        // Without a configured score, earlier nodes get higher scores.
+        // The promotion scores are written as ",n1:3000,n2:2000". Without a configured score, earlier nodes get more.
         var configuredScore = resource.Parameters.FirstOrDefault(each => each.Key == "promotion_score").Value;
         string ScoreOf(int index) => configuredScore ?? $"{1000 * (cluster.Nodes.Count - index)}";
         yield return new("scores", string.Concat(cluster.Names.Select((node, i) => $",{node}:{ScoreOf(i)}")));
     }
 
     /// <summary>
-    /// Substitutes the lab's agents in a group. For a unique clone it changes the pattern, because the file holds only
-    /// that, and the node numbers the instances.
+    /// Substitutes the lab's agents in a group. If the group is an instance of a unique clone, substitutes them in the
+    /// clone's pattern instead. The cluster file holds only that pattern, from which a node creates the numbered
+    /// instances.
     /// </summary>
     private static ResourceGroup WithLabAgents(ResourceGroup group)
     {

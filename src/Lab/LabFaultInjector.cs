@@ -65,6 +65,7 @@ internal sealed class LabFaultInjector(LabCluster lab) : IFaultInjector
     {
         if (lab[node].DaemonProcessId != 0) Kill(node, "is stopped for a new disk");
         lab[node].ReplaceDisk();
+        // A reinstalled machine also forgets which revision of the cluster file it had.
         if (kind == DiskFaultKind.Reinstalled) new RevisionFile(lab.ClusterFileOf(lab[node])).Write(default);
         lab.Truth.RecordDiskReplaced(node);
         lab.Report(node, new PartChanged(MachinePart.Disk, "has an empty disk in the place of the old one"));
@@ -108,7 +109,8 @@ internal sealed class LabFaultInjector(LabCluster lab) : IFaultInjector
         if (action == ManualAction.Stop) return;
         // Only an active instance can change its role, and only an inactive one can be started.
         var changesRole = action is ManualAction.Promote or ManualAction.Demote;
-        if (active.Contains(node) == changesRole)
+        var isApplicable = changesRole ? active.Contains(node) : !active.Contains(node);
+        if (isApplicable)
             LabAgents.SetRole(lab[node].ToHostPath(file), isPromoted: action == ManualAction.Promote);
     }
 
@@ -126,6 +128,7 @@ internal sealed class LabFaultInjector(LabCluster lab) : IFaultInjector
         // and an operator's confirmation that a node is off.
         if (request is ReportHealth { Health: >= ResourceHealth.Failed } report)
             lab.Truth.MarkBroken(lab.Cluster.FindResource(report.Resource));
+        // A request without an incarnation (Life) only asks for the newest one, and confirms nothing.
         if (request is FenceNode { IsOff: true, Life: not null } confirmation
             && lab.Cluster.FindNode(confirmation.Node) is { } target && !lab[target].HasPower)
             lab.Truth.Fencing.RecordOperatorConfirmation(target);

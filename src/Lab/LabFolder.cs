@@ -36,6 +36,7 @@ public sealed class LabFolder : IDisposable
         {
             Directory.CreateDirectory(location);
             if (TryLock(location) is not { } lockFile) continue;
+            // If the lock file is gone, another run has removed the folder just before this one got the lock.
             if (File.Exists(LockPathIn(location))) return new LabFolder(location, lockFile);
             lockFile.Dispose();
         }
@@ -67,6 +68,7 @@ public sealed class LabFolder : IDisposable
     {
         foreach (var file in Directory.GetFiles(Location, "*", SearchOption.AllDirectories))
         {
+            // The file named "witness" is the log of agent actions.
             if (Path.GetFileName(file) is not ("log" or "witness" or "cluster.yaml" or "cib.xml")) continue;
             var copy = Path.Combine(target, Path.GetRelativePath(Location, file));
             Directory.CreateDirectory(Path.GetDirectoryName(copy) ?? target);

@@ -34,6 +34,7 @@ public static class LabLauncher
     {
         LabFolder.Clean();
         using var folder = LabFolder.Create();
+        // The arguments of setpriv, which makes the kernel kill the lab if this process dies, and then runs unshare.
         string[] command =
         [
             "--pdeathsig", "KILL", "/usr/bin/unshare", "--net", "--pid", "--mount", "--ipc", "--fork",

@@ -15,8 +15,8 @@ public static class LabLimits
     public static IReadOnlyList<string> Of(Scenario scenario) => Of(scenario, isComparison: false);
 
     /// <summary>
-    /// Like <see cref="Of(Scenario)"/>. A comparison of stacks (<paramref name="isComparison"/>) may also change
-    /// groups.
+    /// Like <see cref="Of(Scenario)"/>. If <paramref name="isComparison"/> is true, the scenario runs on both Pacemaker
+    /// and Ocf (<c>ocf real compare</c>), and its steps may then also change resource groups.
     /// </summary>
     internal static IReadOnlyList<string> Of(Scenario scenario, bool isComparison)
     {
@@ -39,8 +39,11 @@ public static class LabLimits
         foreach (var rule in network.Links
             .Where(rule => ChangeLink.GetRequiredCapability(rule.Change) == Act.ShapeLinks))
             refusals.Add($"{scenario.FileName}:{rule.Line}: this link of 'network' {NotForReal}: {shapingReason}");
+
+        // A node's 'number' key may leave gaps in the numbering, but the lab's machines are numbered consecutively.
         if (scenario.Cluster.AllNodes != NodeSet.FirstNodes(scenario.Cluster.AllNodes.Count))
             refusals.Add($"{scenario.FileName}: a 'number' {NotForReal}: the lab numbers its machines itself");
+        // A colon marks an IPv6 address.
         foreach (var router in scenario.Cluster.Properties.Routers.Where(router => router.Contains(':')))
             refusals.Add($"{scenario.FileName}: the router {router} {NotForReal}: a lab has only IPv4");
     }
@@ -87,6 +90,7 @@ public static class LabLimits
 
     private static void CheckWorkloads(Scenario scenario, List<string> refusals)
     {
+        // A workload that runs a command, or that is portable, works in the lab as in the simulator.
         foreach (var workload in scenario.Workloads.Where(each => each.Kind.Command is null))
         {
             if (PortableWorkloads.Supports(workload.Kind)) continue;
@@ -130,6 +134,7 @@ public static class LabLimits
     {
         if (verb is FailWitness fail) return [LabWitnesses.WhyUnsupported(fail.Fault, scenario.Cluster)];
         if (verb is Reconfigure { Change.Tickets: not null }) return [WhyUnsupported(Act.OtherSites)];
+
         return verb.RequiredOperations.Where(act => !isComparison || act != Act.ChangeGroups).Select(WhyUnsupported);
     }
 }

@@ -36,6 +36,7 @@ internal sealed class LabLink(LabNode node, ulong session, IClient client, Actio
         }
     }
 
+    /// <summary>Sends a request at once. A real connection ignores <paramref name="delay"/>.</summary>
     public void Send(ulong call, ClientRequest request, long delay = 0) => Send(new ClientAsk(call, request));
 
     /// <summary>
@@ -43,6 +44,7 @@ internal sealed class LabLink(LabNode node, ulong session, IClient client, Actio
     /// </summary>
     public void EndCall(ulong call, bool hasDied = false)
     {
+        // A ClientAsk without a request cancels the call.
         if (!hasDied) Send(new ClientAsk(call));
     }
 
@@ -88,9 +90,10 @@ internal sealed class LabLink(LabNode node, ulong session, IClient client, Actio
     {
         const int header = ClientFrames.HeaderLength;
         if (_bufferedBytes < header) return null;
+        // The length is null if the header announces more than the largest valid answer.
         var length = ClientFrames.LengthOf(_buffer, ClientFrames.MaxTold);
-        // The length is null if the frame is too long. Then this comparison is false, and the next check reports it.
-        if (header + length > _bufferedBytes) return null;
+        var isIncomplete = length is not null && header + length > _bufferedBytes;
+        if (isIncomplete) return null;
         if (length is not { } bodyLength
             || !ClientFrames.TryDecode<ClientTold>(
                 _buffer.AsSpan(header, bodyLength), Composition.Codec, out var response))

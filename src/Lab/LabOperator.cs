@@ -44,7 +44,7 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken shutdown)
             OperatorSubject.Resource => ResourceAliases.FindCurrentId(lab.Deployed, lab.Cluster.Resources[subject].Id),
             _ => ResourceAliases.FindCurrentGroupId(lab.Deployed, lab.Cluster.Groups[subject].Id),
         };
-        // A scenario's leave cannot be vetoed, and its move stays in force even if it cannot happen at once.
+        // Force a leave so that it cannot be vetoed, and a move so that it stays in force even if it has to wait.
         var isForced = action is OperatorAction.Leave or OperatorAction.Move;
         // IsForAnyLife lets a leave apply to whichever incarnation of the node is running.
         var order = new OrderGiven(
@@ -83,6 +83,8 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken shutdown)
         try
         {
             var answer = send(contactNode);
+
+            // Check on the lab's event loop, after the deadline, that the answer has come.
             void Check() => CheckAnswered(answer, contactNode, text, wasPaused: false);
             lab.Loop.Post(() => lab.Loop.After(Timeout + Grace, Check));
             // The result is null if nothing accepts a connection on the node's socket.
@@ -108,8 +110,8 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken shutdown)
     }
 
     /// <summary>
-    /// Sets <see cref="FirstMissedAnswer"/> if the answer has not arrived. While the node is paused, and once more
-    /// after that, the check is repeated later instead.
+    /// Sets <see cref="FirstMissedAnswer"/> if the answer has not arrived. A paused node cannot answer, so the check is
+    /// postponed while the node is paused, and for one more grace period after it resumes.
     /// </summary>
     /// <param name="wasPaused">Whether the node was paused at the previous check.</param>
     private void CheckAnswered(Task answer, LabNode contactNode, string text, bool wasPaused)

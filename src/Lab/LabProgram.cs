@@ -6,6 +6,7 @@ namespace Ocf.Lab;
 /// <summary>A version of the <c>ocf</c> executable that the nodes of a lab can run.</summary>
 /// <param name="Command">The executable file.</param>
 /// <param name="Remark">Text to append to "starts" in the timeline, such as the release; may be empty.</param>
+/// <param name="NewestLevel">The highest protocol level that the program may use.</param>
 internal sealed record LabProgram(string Command, int NewestLevel, string Remark = "")
 {
     /// <summary>The program of this version.</summary>
@@ -21,7 +22,8 @@ internal sealed record LabProgram(string Command, int NewestLevel, string Remark
         : Current;
 
     /// <summary>
-    /// Returns the shell command that runs a node. This version is capped if it stands in for an older protocol level.
+    /// Returns the shell command that runs a node. If the current executable plays the part of an older version, the
+    /// command limits its protocol level.
     /// </summary>
     public string NodeCommand(string arguments)
     {

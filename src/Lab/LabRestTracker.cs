@@ -19,6 +19,7 @@ internal sealed class LabRestTracker(LabCluster lab)
     /// <summary>Whether the cluster has been at rest long enough for every monitor to run and find any fault.</summary>
     public bool IsSettled => Duration > TimeSpan.FromSeconds(1) + LongestMonitorInterval;
 
+    /// <summary>The longest interval of any resource's ordinary monitor or additional monitors.</summary>
     private TimeSpan LongestMonitorInterval => lab.Deployed.Resources
         .SelectMany(each => each.Watch.Monitors.Select(monitor => monitor.Interval).Append(GetMonitorInterval(each)))
         .DefaultIfEmpty().Max();

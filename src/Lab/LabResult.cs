@@ -3,13 +3,15 @@ using Ocf.Scenarios;
 namespace Ocf.Lab;
 
 /// <summary>The result of running a scenario in the lab.</summary>
-/// <param name="Promises">The standing invariants that the scenario expects.</param>
+/// <param name="Promises">The results of the invariants that were checked throughout the run.</param>
 /// <param name="Named">
 /// The invariants that the scenario names explicitly. If one of them cannot be judged, the run is undecided.
 /// </param>
 /// <param name="Values">What was measured, by the name of the metric: microseconds or counts.</param>
 /// <param name="Story">The timeline of the run.</param>
-/// <param name="Replaced">The resources for which another agent ran, as <c>vip (ocf:heartbeat:IPaddr2)</c>.</param>
+/// <param name="Replaced">
+/// The resources whose agent the lab replaced with another, each in the form <c>vip (ocf:heartbeat:IPaddr2)</c>.
+/// </param>
 public sealed record LabResult(
     ulong Seed,
     IReadOnlyList<ClaimResult> Claims,
@@ -21,7 +23,7 @@ public sealed record LabResult(
     IReadOnlyList<string> Replaced,
     TimeSpan Took)
 {
-    /// <summary>The evidence that the run lacks.</summary>
+    /// <summary>Remarks on the evidence that the lab could not collect in this run.</summary>
     internal IReadOnlyList<Remark> Remarks { get; init; } = [];
 
     /// <summary>
@@ -31,10 +33,13 @@ public sealed record LabResult(
     {
         get
         {
-            var verdicts = Claims.Where(claim => claim.Claim.Kind != ClaimKind.Sometimes).Select(claim => claim.Verdict)
-                .Concat(Limits.Where(limit => limit.Actual is not null).Select(limit => limit.Verdict)).ToList();
+            var claimVerdicts =
+                Claims.Where(claim => claim.Claim.Kind != ClaimKind.Sometimes).Select(claim => claim.Verdict);
+            var measuredLimitVerdicts = Limits.Where(limit => limit.Actual is not null).Select(limit => limit.Verdict);
+            var verdicts = claimVerdicts.Concat(measuredLimitVerdicts).ToList();
             if (Promises.Any(invariant => invariant.Verdict == Verdict.Failed)) return Verdict.Failed;
             if (verdicts.Contains(Verdict.Failed)) return Verdict.Failed;
+            // An invariant is pending if something that it demands had not happened yet at the run's time limit.
             var hasUndecidedInvariant = Promises.Any(
                 each => each.Pending is not null || (each.IsUnknown && Named.Contains(each.Promise)));
             return hasUndecidedInvariant || verdicts.Contains(Verdict.Undecided) ? Verdict.Undecided : Verdict.Held;

@@ -140,6 +140,7 @@ public sealed class LabRun
         var now = _lab.Loop.Now;
         if (_isStopped || now >= _scenario.Limit || _invariants.AnyFailed || _claims.AnyFailed) return true;
         if (!_steps.AllDone || !AreClientsDone) return false;
+        // Under Pacemaker, recovery is not judged, so it is enough that the cluster has settled.
         if (_lab.Pacemaker is not null) return _lab.Rest.IsSettled && _claims.AllDecided;
         var isRecovered = _invariants.IsComplete(now - _steps.LastActivity);
         if (!isRecovered)

@@ -11,8 +11,9 @@ namespace Ocf.Lab;
 /// <remarks>
 /// A request comes from a fence agent on one node (<c>By</c>), and names a device and the node to switch
 /// (<c>Plug</c>). A device either feeds one of a node's power supplies, and the node loses power once all of them are
-/// cut, or it cuts the node's storage and leaves it running. A dead board is the fault of a management board that
-/// shares the node's power, and so stops answering when the node has lost that.
+/// cut, or it cuts the node's storage and leaves it running. A "board" is a device that is built into its node, such as
+/// an IPMI controller. With the fault <c>BoardDead</c>, the board stops answering once its node has lost power.
+/// A switch with the fault <c>Lie</c> answers "off" without cutting anything.
 /// </remarks>
 internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
 {
@@ -107,7 +108,7 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
         // Use the first fault that applies to this requester. A dead board applies only while the target is off.
         var fault = _faults[target.Device].Find(each => each.Affects(requester)
             && (each.Kind != DeviceFaultKind.BoardDead || IsBoardDead(target)));
-        // Remaining is null for a fault that lasts until it is removed, and then stays null.
+        // Remaining counts the requests that the fault will still affect. It is null if there is no such limit.
         if (fault is not null) fault.Remaining--;
         var delay = fault?.Kind switch
         {
@@ -150,12 +151,14 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
         return RecordAnswer(request, PowerOutcome.Off);
     }
 
+    /// <summary>Cuts the target's supply, records the outcome, and returns the agent's exit code.</summary>
     private int Cut(SwitchRequest request, (NodeId Node, int Device) target)
     {
         if (!CutSupply(target.Node, target.Device, $"is fenced by {request.By}"))
         {
+            // Another power supply still feeds the node. The request ends with success, but the node is not fenced, so
+            // neither a cut nor an answer is recorded.
             lab.Truth.PendingSwitchRequests--;
-            // Another power supply still feeds the node. The switch succeeds, but no fencing is recorded yet.
             return ExitSuccess;
         }
 
@@ -185,8 +188,8 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
         PowerSupplies.AreCut(scenario.Cluster, node, device => _cutByDevice[device.Index].Contains(node));
 
     /// <summary>
-    /// Forgets the cuts of a machine that has power although all its supplies were cut, because it has been powered on
-    /// since.
+    /// Clears the record of a node's cut power supplies if the node has power although all of them are recorded as cut.
+    /// The node has then been powered on since those cuts.
     /// </summary>
     private void ForgetStaleCuts(NodeId node)
     {

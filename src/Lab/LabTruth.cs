@@ -95,6 +95,11 @@ internal sealed class LabTruth(LabCluster lab, string actionLogPath, Func<int, b
 
     public int ResourceCount => _resources.Length;
 
+    /// <summary>
+    /// Whether the cluster has finished reacting. A run that records the agents' calls, to compare Ocf with Pacemaker,
+    /// needs only that the cluster is at rest, even if it is split or lacks quorum. Any other run needs one view, an
+    /// idle coordinator, and no pending request to a power switch.
+    /// </summary>
     public bool Stable => lab.IsRecording ? lab.Rest.IsAtRest : PendingSwitchRequests == 0 && IsConverged();
 
     public ResourceTruth Resource(int resource) => _resources[resource];
@@ -131,12 +136,18 @@ internal sealed class LabTruth(LabCluster lab, string actionLogPath, Func<int, b
 
     public bool OwesAnswers(NodeId node) => IsWell(node) && Quorate(node);
 
+    /// <summary>
+    /// Returns whether the node is or recently was paused, so that it may tell its clients too late that they have
+    /// lost a lock or a lead.
+    /// </summary>
     public bool MayRevokeLate(NodeId node)
     {
         if (lab.Nodes[node.Index].IsPaused) _seenPausedAt[node.Index] = Now;
-        return HolderExemptions.IsFrozenNode(Cluster, Now - _seenPausedAt[node.Index]);
+        var ticksSincePaused = Now - _seenPausedAt[node.Index];
+        return HolderExemptions.IsFrozenNode(Cluster, ticksSincePaused);
     }
 
+    /// <summary>Returns which of the node's disks an incarnation used: 0 for the first, 1 for its successor.</summary>
     public int DiskOf(NodeId node, ulong incarnation) =>
         _firstIncarnations[node.Index].FindLastIndex(first => first <= incarnation);
 
@@ -182,7 +193,10 @@ internal sealed class LabTruth(LabCluster lab, string actionLogPath, Func<int, b
 
     public NodeSet ActiveOn(int resource) => _resources[resource].ActiveOn;
 
-    /// <summary>Returns the nodes on which a resource runs with other parameters than the configured ones.</summary>
+    /// <summary>
+    /// Returns the nodes on which a resource runs with other parameters than the configured ones, as shown by a state
+    /// file with another name than the configured one.
+    /// </summary>
     public NodeSet OutdatedOn(int resource) => ActiveOn(resource).Where(node =>
         LabAgents.StateFilesOn(lab[node], Cluster.Resources[resource])
             .Any(file => !file.EndsWith(lab.StateFileOf(resource), StringComparison.Ordinal)));
@@ -231,6 +245,7 @@ internal sealed class LabTruth(LabCluster lab, string actionLogPath, Func<int, b
     {
         _statuses[node.Index] = status;
         _lastIncarnations[node.Index] = status.Incarnation;
+        // A remote node is no member, and so has no view of its own.
         var view = RemoteNodes.Contains(node) ? null : status.View?.In(lab.Cluster);
         RecordReport(node, new NodeReport(view, status.Quorate, status.Stable));
     }
@@ -297,6 +312,7 @@ internal sealed class LabTruth(LabCluster lab, string actionLogPath, Func<int, b
                 changed |= UpdateActive(_promotions[resource.Index], node.Id, files.Any(LabAgents.IsPromoted));
         }
 
+        // A daemon that has started or ended is a change too.
         var up = NodeSet.Empty;
         foreach (var node in lab.Nodes)
             if (node.DaemonProcessId != 0)
@@ -377,13 +393,15 @@ internal sealed class LabTruth(LabCluster lab, string actionLogPath, Func<int, b
                     promotions.Stopped(node, Now);
                     instances.Stopped(node, Now);
                     break;
-                // Debian's Dummy has nothing to move: it is stopped at one end, and started at the other.
+                // A live migration. Debian's Dummy agent has nothing to move, so "migrate_to" just stops the resource
+                // on the source node, and "migrate_from" starts it on the target.
                 case ("migrate_to", "0"):
                     instances.Stopped(node, Now);
                     break;
                 case ("migrate_from", "0"):
                     lab.Report(node, new ResourceChanged(resource.Index, ResourceChange.Arrive));
                     break;
+                // Any action that has ended with an exit code other than 0.
                 case (_, not ("0" or "begins")):
                     MarkBroken(resource.Index);
                     break;

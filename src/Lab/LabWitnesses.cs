@@ -105,12 +105,13 @@ internal sealed class LabWitnesses(LabShell shell, LabNode[] nodes, string folde
 
     private void Initialise(string file) => new QuorumDiskFile(file, key.Name).Initialise(overwrite: true);
 
+    /// <summary>Whether the named witness has such a fault for the node or, without a node, for all nodes.</summary>
     private bool HasFault(WitnessFaultKind how, string name, NodeId? node = null) =>
         _faults.Exists(fault => fault.Kind == how && fault.Affects(name, node));
 
     /// <summary>
-    /// Whether to drop the node's packets to and from an arbiter. A hang that affects only some nodes is emulated by a
-    /// cut, because TCP retransmits what is dropped.
+    /// Whether to drop the node's packets to and from an arbiter. A hang for all nodes pauses the arbiter's process. A
+    /// hang for only some nodes drops their packets instead, which TCP retransmits when the fault ends.
     /// </summary>
     private bool IsCut(string host, NodeId node) => HasFault(WitnessFaultKind.Cut, host, node)
         || (HasFault(WitnessFaultKind.Hang, host, node) && !HasFault(WitnessFaultKind.Hang, host));
@@ -131,10 +132,13 @@ internal sealed class LabWitnesses(LabShell shell, LabNode[] nodes, string folde
             }
         }
 
+        // Replace the whole nftables table. It is declared first, so that deleting it cannot fail.
         shell.Run(
             "nft 'table ip arbiters; delete table ip arbiters; table ip arbiters { "
             + $"chain in {{ type filter hook input priority 0; {rules}}}; "
             + $"chain out {{ type filter hook output priority 0; {rules}}}; }}'");
+
+        // A node's heuristics fail while its marker link exists, and it reaches a disk only while that link exists.
         foreach (var node in nodes)
         {
             var nodeFaults = _faults.Where(fault => fault.AffectedNodes?.Contains(node.Id) ?? true).ToList();

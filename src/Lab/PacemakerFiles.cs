@@ -12,7 +12,7 @@ namespace Ocf.Lab;
 /// </summary>
 internal static class PacemakerFiles
 {
-    /// <summary>The lab's fence agent is mounted over this one.</summary>
+    /// <summary>The agent that Pacemaker calls for every device. The lab mounts its own agent over that file.</summary>
     public const string FenceAgent = "fence_dummy";
 
     /// <summary>
@@ -43,6 +43,7 @@ internal static class PacemakerFiles
         // Pacemaker would throttle each node by the load and the processors of the host.
         SetClusterOption(cib, "load-threshold", "10000%");
         SetClusterOption(cib, "node-action-limit", $"{cluster.Properties.NodeActionLimit}");
+        // Do not save the scheduler's input files.
         foreach (var kind in (string[])["input", "warn", "error"]) SetClusterOption(cib, $"pe-{kind}-series-max", "0");
         // Without a feature set crm_diff writes an old format, which applies only to the very same document.
         cib.Add(new XAttribute("crm_feature_set", "3.10.0"), new XElement("status"));
@@ -84,6 +85,8 @@ internal static class PacemakerFiles
         {
             if (element.Attribute("id") is not { } id || !id.Value.StartsWith("Ocf-", StringComparison.Ordinal))
                 continue;
+            // The content is the nearest ancestor's id, the element's name, and its attributes. The value is left out,
+            // so that a setting keeps its id when its value changes.
             var content = $"{element.Ancestors().Attributes("id").FirstOrDefault()} {element.Name} "
                 + string.Concat(element.Attributes().Where(each => each.Name.LocalName is not ("id" or "value")));
             // Elements with the same content are told apart by their order.

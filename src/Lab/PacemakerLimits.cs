@@ -22,7 +22,9 @@ internal static class PacemakerLimits
         Act.BreakAgent, Act.EndResource, Act.ByHand,
     ];
 
-    /// <summary>The functions of conditions that the lab could answer only from the status of Ocf.</summary>
+    /// <summary>
+    /// The functions that a scenario's conditions may call, but that the lab can evaluate only from Ocf's own status.
+    /// </summary>
     private static readonly string[] OcfOnlyFacts =
     [
         "failcount", "level", "impaired", "group_members", "revision", "commits", "attributes", "locks", "grants",
@@ -48,6 +50,7 @@ internal static class PacemakerLimits
     public static IEnumerable<string> GetExportWarnings(Scenario scenario) =>
         new ClusterExport(LabClusterFile.Deploy(scenario.Cluster, new ClusterChange(), isRecording: false)).Warnings;
 
+    /// <summary>Lists each unsupported part with its reason. The line is zero for a part without a known line.</summary>
     private static IEnumerable<(int Line, string What, string Why)> ListRefusals(Scenario scenario)
     {
         var cluster = scenario.Cluster;
@@ -61,6 +64,8 @@ internal static class PacemakerLimits
                 yield return (0, $"'{group.Id}'", "its ids must begin with a letter");
         foreach (var workload in scenario.Workloads)
             yield return (workload.Line, $"workload '{workload.Id}'", "its clients need a node of Ocf");
+
+        // Check the verb of each step, and meanwhile collect the conditions of all claims and steps.
         var conditions = scenario.Expect.Claims.Select(claim => claim.That).ToList<Condition?>();
         foreach (var step in scenario.Steps)
         foreach (var verb in step.Verb.GetParts(cluster))
@@ -74,12 +79,14 @@ internal static class PacemakerLimits
             yield return (condition.Line, $"'{fact}'", "the lab reads that from the status of Ocf");
     }
 
+    /// <summary>Returns why the lab cannot run the verb on Pacemaker, or null if it can.</summary>
     private static string? WhyUnsupported(Verb verb) => verb switch
     {
         Scenarios.Config { Change: ConfigChange.Reload } =>
             "it reloads only after a change; use 'edit: resource update ID reloadable=1'",
         Scenarios.Attribute { Name: var name } when name.StartsWith(PromotionBan.Scope, StringComparison.Ordinal) =>
             "only Ocf bans a promotion by an attribute",
+        // The inner pattern matches a change that leaves the token and all quorum settings as they are.
         Reconfigure { Change: var change } when change is not
             { Token.Ticks: 0, Votes: [], Zones: null, IsTwoNode: null, WaitsForAll: null, Quorum: null } =>
             "the lab changes only the CIB, and not corosync.conf",

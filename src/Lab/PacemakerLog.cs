@@ -30,7 +30,7 @@ internal sealed class PacemakerLog(string path)
     /// </summary>
     public bool HasGivenUp { get; private set; }
 
-    /// <summary>Forgets the last incarnation.</summary>
+    /// <summary>Forgets the state of the node's last incarnation, and skips the log lines written so far.</summary>
     public void Reset()
     {
         _tail.ReadNew();
@@ -49,6 +49,7 @@ internal sealed class PacemakerLog(string path)
         if (WordsAfter("State transition ", line) is [_, "->", var state, ..])
         {
             _state = state;
+            // A coordinator that has given up goes idle. Any other state means that it is trying again.
             HasGivenUp = HasGivenUp && state == "S_IDLE";
         }
         else if (line.Contains("Transition failed: terminated", StringComparison.Ordinal))
@@ -57,10 +58,12 @@ internal sealed class PacemakerLog(string path)
         }
         else if (WordsAfter("[QUORUM] This node is within the ", line) is [var kind, ..])
         {
+            // Corosync calls a partition with quorum the "primary component".
             IsQuorate = kind == "primary";
         }
         else if (WordsAfter("[QUORUM] Members[", line) is [_, .. var ids])
         {
+            // The line ends like "Members[3]: 1 2 3", so the first word is the count and the rest are node ids.
             Members = ParseNodeIds(ids);
         }
     }

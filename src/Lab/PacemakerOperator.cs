@@ -54,11 +54,12 @@ internal sealed class PacemakerOperator(LabCluster lab, LabShell shell, string s
                 StopAll(nodesToStop, onDone);
                 break;
             default:
+                // The lab should have refused an unsupported request before it got here.
                 throw new InvariantViolation($"Pacemaker was asked for {request}, which was to be refused");
         }
     }
 
-    /// <summary>Prefers a healthy node with quorum, and then any node whose daemon runs.</summary>
+    /// <summary>Prefers a healthy node with quorum (<c>OwesAnswers</c>), and then any node whose daemon runs.</summary>
     private LabNode ChooseContactNode() =>
         lab.Nodes.FirstOrDefault(each => lab.Truth.OwesAnswers(each.Id))
         ?? lab.Nodes.FirstOrDefault(each => each.DaemonProcessId != 0, lab.Nodes[0]);
@@ -94,10 +95,12 @@ internal sealed class PacemakerOperator(LabCluster lab, LabShell shell, string s
         _ => throw new InvariantViolation($"Pacemaker was asked for {action}, which was to be refused"),
     };
 
+    /// <summary>Returns the start of a <c>crm_resource</c> command for a group, or for its clone.</summary>
     private string GroupCommand(int index) =>
         $"crm_resource --resource {ResourceAliases.FindCurrentGroupId(lab.Deployed, lab.Cluster.Groups[index].Id)}"
         + (lab.Cluster.Groups[index].CloneOptions is null ? "" : SchedulerModel.CloneSuffix);
 
+    /// <summary>Returns the start of a <c>crm_resource</c> command for a single resource.</summary>
     private string ResourceCommand(int index)
     {
         // A resource that has the id of a group is addressed as that group, which may be a clone.

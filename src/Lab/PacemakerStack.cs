@@ -22,6 +22,8 @@ internal sealed class PacemakerStack
         _folder = Directory.CreateDirectory(Path.Combine(folder, "pacemaker")).FullName;
         _logs = [.. lab.Nodes.Select(node => new PacemakerLog(node.LogFile))];
         Operator = new PacemakerOperator(lab, shell, $"{_folder}/stopping");
+
+        // The cluster starts with a configuration (CIB) without resources. cib.xml always holds the last applied one.
         var empty = PacemakerFiles.WithoutResources(PacemakerFiles.CreateCib(lab.Deployed)).ToString();
         File.WriteAllText($"{_folder}/empty.xml", empty);
         File.WriteAllText($"{_folder}/cib.xml", empty);
@@ -46,10 +48,15 @@ internal sealed class PacemakerStack
     /// <summary>Gives the cluster its resources, once all nodes have joined.</summary>
     public void Configure() => _shell.Run(CommandToApply(_lab.Deployed, _lab.Nodes[0]));
 
-    /// <summary>The command that applies the difference from the last configuration, as <c>pcs</c> does.</summary>
+    /// <summary>
+    /// Writes the next configuration to a file, and returns the command that applies its difference from the last
+    /// configuration, as <c>pcs</c> does.
+    /// </summary>
     public string CommandToApply(ClusterConfiguration next, LabNode contactNode)
     {
         File.WriteAllText($"{_folder}/next.xml", PacemakerFiles.CreateCib(next).ToString());
+
+        // crm_diff exits with a nonzero code if the files differ, so "||" applies the patch only if there is one.
         return contactNode.CommandToRunInside(
             $"cd {_folder}; crm_diff --no-version -o cib.xml -n next.xml > patch.xml || cibadmin --patch -x patch.xml; "
             + "mv next.xml cib.xml");

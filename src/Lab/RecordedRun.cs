@@ -98,11 +98,13 @@ internal sealed class RecordedRun
         foreach (var resource in _lab.Cluster.Resources)
         {
             var truth =
+            // For a promotable resource, ActiveOn holds only the nodes on which it is promoted.
                 resource.IsPromotable ? _lab.Truth.Promotion(resource.Index) : _lab.Truth.Resource(resource.Index);
             if (truth.ActiveOn.IsEmpty) _downSince.TryAdd(resource.Id, Now);
             else if (_downSince.Remove(resource.Id, out var since)) _outages.Add(new(resource.Id, since, Now));
         }
 
+        // Clear the oracle's lists of new events, which no checker reads in a recorded run.
         _lab.Truth.Observed();
     }
 
@@ -137,12 +139,14 @@ internal sealed class RecordedRun
             where view is not null && view.Coordinator == node.Id
             select new RecordedView(
                 [.. view.Nodes.Select(_lab.Cluster.NameOf)], _lab.Truth.Quorate(node.Id),
+                // Whether Pacemaker has abandoned its last plan of actions.
                 _lab.Pacemaker?.HasGivenUp(node.Id) == true);
         _rests.Add(new RecordedRest(at, line, run, verb, clusterFile, [.. placement], [.. views]));
     }
 
     private void OnLabEvent(NodeId? node, Happening labEvent)
     {
+        // Read the newly logged calls of resource agents.
         _lab.Calls.Check();
         if (labEvent is FenceAnswered(var target, PowerOutcome.Off)) _fencings.Add(new(Now, _lab[target].Name));
         // An event of this kind says that an operator's command had no effect.

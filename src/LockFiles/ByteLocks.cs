@@ -84,6 +84,7 @@ internal sealed class ByteLocks
         ];
         foreach (var range in remainders.OfType<LockRange>())
         {
+            // Nothing is left to keep if the lock was released or lost meanwhile.
             if (!_heldRanges.Contains(held) || held.Hold.Lost.IsCancellationRequested) break;
             var remainder = await AcquireAsync(held.File, range, held.Hold.Mode, mayWait: true, options, cancellation);
             if (remainder is null) continue;

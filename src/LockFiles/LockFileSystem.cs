@@ -49,6 +49,8 @@ internal sealed class LockFileSystem(ClusterLocks locks, FuseSession session, bo
             FuseOperation.RemoveFile or FuseOperation.RemoveFolder => await _tree.RemoveAsync(request),
             FuseOperation.ReadFolder => _tree.List(request),
             FuseOperation.Open => await OpenAsync(request, cancellation),
+            // fuse_read_in and fuse_write_in begin with the handle, the offset (at 8) and the size (at 16). The data of
+            // a write follows the structure (at 40).
             FuseOperation.Read =>
                 GetOpenFile(request).Read(offset: request.ReadUInt64(8), length: request.ReadUInt32(16)),
             FuseOperation.Write => await GetOpenFile(request)
@@ -160,6 +162,7 @@ internal sealed class LockFileSystem(ClusterLocks locks, FuseSession session, bo
     /// </summary>
     private static (LockRange Range, LockMode? Mode, bool IsFlock) ParseLockRequest(FuseRequest request)
     {
+        // The offsets are: owner 8, first byte 16, last byte 24, type 32, flags 40.
         var range = new LockRange(request.ReadUInt64(16), request.ReadUInt64(24), Holder: request.ReadUInt64(8));
         var lockType = request.ReadUInt32(32);
         if (lockType >= Modes.Length) throw new FuseError(Errno.Invalid);

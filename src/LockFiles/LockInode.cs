@@ -32,7 +32,10 @@ internal sealed class LockInode(ulong number, string name, LockInode? parent, ui
     /// <summary>The open lockspace, for a folder below the root.</summary>
     public Lockspace? Space { get; set; }
 
-    /// <summary>A lock in mode Null, which keeps the value alive while the file is closed.</summary>
+    /// <summary>
+    /// A cluster lock in mode Null, which conflicts with no other lock. Holding it preserves the value that is stored
+    /// with the lock while the file is closed.
+    /// </summary>
     public LockHold? ValueKeeperLock { get; set; }
 
     public ByteLocks RangeLocks { get; } = new();

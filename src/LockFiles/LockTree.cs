@@ -6,8 +6,9 @@ using static Ocf.LockFiles.FuseSession;
 namespace Ocf.LockFiles;
 
 /// <summary>
-/// The folders and files of a mount. They exist on this node only: files with the same path on several nodes stand for
-/// the same lock.
+/// The folders and files of a FUSE mount that offers cluster locks as files. A folder stands for a lockspace, and a
+/// file for a lock. The inodes exist on this node only: files with the same path on several nodes stand for the same
+/// lock. The methods that return bytes return the body of the FUSE reply.
 /// </summary>
 internal sealed class LockTree(ClusterLocks locks)
 {
@@ -131,6 +132,7 @@ internal sealed class LockTree(ClusterLocks locks)
             var name = Encoding.UTF8.GetBytes(child.Name);
             var type = child.Mode >> 12; // The file type bits of the mode are the entry's DT_ value.
             var padding = new byte[-name.Length & 7]; // Entries are aligned to 8 bytes.
+            // The fields are the inode number, the offset, the length of the name, the type, and the name.
             byte[] entry = [.. EncodeUInt64s(child.Number, child.Number), .. EncodeUInt32s((uint)name.Length, type),
                 .. name, .. padding];
             if (reply.Count + entry.Length > maxBytes) break;

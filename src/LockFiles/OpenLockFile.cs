@@ -8,6 +8,7 @@ namespace Ocf.LockFiles;
 /// <param name="timeout">How long a non-blocking call waits for the cluster's answer.</param>
 internal sealed class OpenLockFile(LockInode inode, LockTree tree, FuseSession session, TimeSpan timeout)
 {
+    // The events POLLIN and POLLERR of poll(2).
     private const uint PollIn = 1;
     private const uint PollError = 8;
 
@@ -21,7 +22,9 @@ internal sealed class OpenLockFile(LockInode inode, LockTree tree, FuseSession s
 
     public LockInode Inode => inode;
 
-    /// <summary>Whether the node ended while this file held a lock. All calls fail from then on, as on NFS.</summary>
+    /// <summary>
+    /// Whether a lock of this file was lost, because the node's daemon ended. All calls then fail, as on NFS.
+    /// </summary>
     public bool IsLost => _holds.Any(hold => hold.Lost.IsCancellationRequested);
 
     /// <summary>Acquires a cluster lock. Returns null if the call may not wait, and others have the lock.</summary>
@@ -74,7 +77,8 @@ internal sealed class OpenLockFile(LockInode inode, LockTree tree, FuseSession s
         Task.WhenAll(ReleaseAsync(_wholeFileLock), inode.RangeLocks.ReleaseAsync((file, _) => file == this));
 
     /// <summary>
-    /// Reads the file's content, which is the value of its lock. The file is empty unless the lock is held.
+    /// Reads the file's content, which is the value of its lock: a few bytes that the cluster stores with the lock. The
+    /// file is empty unless the lock is held.
     /// </summary>
     public byte[] Read(ulong offset, uint length)
     {
@@ -84,13 +88,15 @@ internal sealed class OpenLockFile(LockInode inode, LockTree tree, FuseSession s
     }
 
     /// <summary>Writes into the lock's value, and truncates the value after the written bytes.</summary>
+    /// <returns>The FUSE reply: the number of bytes written, and padding.</returns>
     public async Task<byte[]> WriteAsync(ulong offset, byte[] bytes, CancellationToken cancellation)
     {
         if (_wholeFileLock is not { Mode: LockMode.Exclusive } hold) throw new FuseError(Errno.NoLocks);
         if (offset + (ulong)bytes.Length > LockLimits.Value) throw new FuseError(Errno.NoSpace);
         var prefix = hold.ValueBytes.ToArray();
         Array.Resize(ref prefix, (int)offset);
-        // A lock's value lasts only while somebody holds the lock, so hold it in mode Null beyond the file's closing.
+        // A lock's value lasts only while somebody holds the lock. So that the value outlives this open file, the inode
+        // holds a second lock in mode Null, which blocks nobody. Acquire that lock if it is missing or was lost.
         if (inode.ValueKeeperLock is not { Lost.IsCancellationRequested: false })
         {
             var space = await tree.GetLockspaceAsync(inode.Parent, cancellation);
@@ -103,10 +109,12 @@ internal sealed class OpenLockFile(LockInode inode, LockTree tree, FuseSession s
     }
 
     /// <summary>The file counts as readable once one of its locks keeps another process waiting.</summary>
+    /// <returns>The FUSE reply: the poll events, and padding.</returns>
     public byte[] Poll(ulong pollHandle)
     {
         Interlocked.Exchange(ref _pollHandle, pollHandle);
         if (IsLost) return EncodeUInt32s(PollError, 0);
+        // A hold's Wanted token is cancelled as soon as another client waits for the lock.
         var isBlockingOthers = _holds.Any(hold => hold.Wanted.IsCancellationRequested);
         return EncodeUInt32s(isBlockingOthers ? PollIn : 0, 0);
     }

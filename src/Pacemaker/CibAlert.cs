@@ -3,8 +3,11 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>An <c>&lt;alert&gt;</c> of a CIB.</summary>
+/// <summary>
+/// An <c>&lt;alert&gt;</c> of a CIB (Pacemaker's XML configuration): a program that is run for cluster events.
+/// </summary>
 /// <param name="Kinds">The selected kinds of events. Empty if the alert has no selection.</param>
+/// <param name="Attributes">The names of the node attributes whose changes are selected.</param>
 internal sealed record CibAlert(
     CibAlertSettings Settings,
     IReadOnlyList<AlertKind> Kinds,

@@ -3,8 +3,8 @@ using System.Xml;
 namespace Ocf.Pacemaker;
 
 /// <summary>
-/// Parses the XML of a CIB into a tree of elements. Depth and size are limited, so that all later code can safely
-/// recurse over the tree.
+/// Parses the XML of a CIB (Cluster Information Base, Pacemaker's configuration) into a tree of elements. Depth and
+/// size are limited, so that all later code can safely recurse over the tree.
 /// </summary>
 internal sealed class CibParser
 {
@@ -39,8 +39,8 @@ internal sealed class CibParser
     }
 
     /// <summary>
-    /// Whether an attribute had bytes that are not UTF-8. They are tolerated in a description, as in prose and
-    /// comments, because it does not change what the cluster does.
+    /// Whether an attribute had bytes that are not UTF-8, which decoding has replaced with U+FFFD. Such bytes are
+    /// tolerated in the attribute <c>description</c>, because a description does not change what the cluster does.
     /// </summary>
     public static bool IsMisdecoded(string attribute, string value) =>
         attribute != "description" && value.Contains('\uFFFD');
@@ -102,6 +102,7 @@ internal sealed class CibParser
     /// </summary>
     private static void ResolveReferences(CibElement root)
     {
+        // Peek reads an attribute without marking it as read. What stays unmarked is later reported as unsupported.
         var references = root.Subtree.Where(each => each.Peek("id-ref") is not null).ToList();
         if (references.Count == 0) return;
         var byId = root.Subtree.Except(references).ToLookup(each => each.Peek("id"));
@@ -113,6 +114,7 @@ internal sealed class CibParser
         {
             count++;
             CheckLimits(element, depth, count);
+            // Target is the element that an id-ref points to, or else the element itself.
             foreach (var child in element.Target.UnmarkedChildren) CheckExpandedTree(child, depth + 1);
         }
     }

@@ -6,6 +6,7 @@ namespace Ocf.Pacemaker;
 /// <summary>Parses the dates in the rules of a CIB, and adds durations to them.</summary>
 public static class Durations
 {
+    /// <summary>The attributes that a <c>date_spec</c> element may have.</summary>
     internal static string[] DateParts { get; } =
     [
         "years", "months", "monthdays", "yeardays", "weekdays", "weeks", "weekyears", "hours", "minutes", "seconds",
@@ -19,8 +20,9 @@ public static class Durations
     {
         if (text?.Split('T', ' ')[0] is not { } day) return null;
         // Insert the hyphens into the compact forms: 2024W051 (week), 20240129 (calendar) and 2024029 (ordinal).
-        var extended = day.Contains('-') ? day : day switch
+        var extended = day switch
         {
+            _ when day.Contains('-') => day,
             [_, _, _, _, 'W', _, _, _] => $"{day[..4]}-{day[4..7]}-{day[7..]}",
             { Length: 8 } => $"{day[..4]}-{day[4..6]}-{day[6..]}",
             { Length: 7 } => $"{day[..4]}-{day[4..]}",

@@ -5,8 +5,8 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Pacemaker;
 
 /// <summary>
-/// Completes a <see cref="ClusterDescription"/> for export as a CIB. It adds the fence devices, and the settings that
-/// the description omits because the scheduler does not need them.
+/// Completes a <see cref="ClusterDescription"/> for export as a CIB, which is Pacemaker's XML configuration. It adds
+/// the fence devices, and the settings that the description omits because the scheduler does not need them.
 /// </summary>
 internal static class ExportedCluster
 {
@@ -108,8 +108,10 @@ internal static class ExportedCluster
             Parameters =
             [
                 new(Id: "", Score: 0, Rule: null, device.Parameters),
+                // Leave out the timeouts and delays that are zero.
                 CreateBlock(pcmkParameters.Where(each => each.Value != FormatDuration(TimeSpan.Zero))),
             ],
+            // A device that cuts only storage or network must also restore them.
             Meta = device.LeavesPower ? [CreateBlock([("provides", "unfencing")])] : [],
         };
     }

@@ -28,8 +28,9 @@ internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClon
     private readonly IReadOnlyList<ResourceGroup> _instances = cluster.InstancesOf(clone.Id);
 
     /// <summary>
-    /// Whether the instances were found to differ, so that they cannot become one clone. Outside a bundle they differ
-    /// from the start if each has an address, or its number in a parameter. Folding the constraints may set this too.
+    /// Whether the instances were found to differ, so that they cannot become one clone. Outside a bundle, they differ
+    /// from the start if each instance has its own address, or if a parameter contains the instance's number.
+    /// <see cref="FoldInto"/> may find further differences in the constraints.
     /// </summary>
     private bool _instancesDiffer = !isBundle && (clone.Network.Count > 0 || clone.Pattern.Members.Any(
         member => member.Parameters.Any(each => each.Value.Contains("${instance}", StringComparison.Ordinal))));
@@ -39,19 +40,22 @@ internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClon
     /// </summary>
     public SchedulerInput FoldInto(SchedulerInput input)
     {
-        // Omit the orders of instances that have no id. Ocf has generated them for its own scheduler, from the option
-        // 'ordered' or from an order after any instance.
+        // Omit the orders that have no id and that start an instance. The user did not write them: Ocf has generated
+        // them for its own scheduler, from the option 'ordered' or from an order after any instance.
         var orders = input.Orders.Where(each => each.Id != "" || !IsInstance(each.Then)).ToList();
         var ordersAfterAnyInstance = orders.FindAll(IsOrderAfterAnyInstance);
         var hasOrderAfterAll = orders.Exists(IsPartOfOrderAfterAllInstances);
 
-        // A clone has one clone-min, so its dependents cannot wait for all instances and for any instance at once.
+        // Pacemaker's clone-min is the number of instances that dependents wait for. A clone has only one such value,
+        // so some dependents cannot wait for all instances while others wait for any one.
         _instancesDiffer |= hasOrderAfterAll && ordersAfterAnyInstance.Count > 0;
 
         // The first instance becomes the clone, and the others are dropped.
         var resources = input.Resources.Where(each => !IsLaterInstance(each.Id))
             .Select(each => IsInstance(each.Id) || each.Id == _cloneId ? BuildClone(each, hasOrderAfterAll) : each)
             .ToList();
+
+        // Fold each kind of constraint. The keys leave out the ids, which differ between equivalent constraints.
         var locations = FoldConstraints(
             input.Locations,
             getResources: each => [each.Resources[0]],
@@ -80,13 +84,14 @@ internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClon
             toClone: each => each with
             {
                 First = ToCloneId(each.First), Then = ToCloneId(each.Then),
+                // In an order with two resource sets, keep the first set, and rewrite the dependent in the second.
                 Sets = each.Sets is [var firstSet, var next]
                     ? [firstSet, next with { Resources = [ToCloneId(each.Then)] }]
                     : [],
             },
             getKey: each => $"{string.Join(' ', each.Firsts)} {each with { Id = "" }}");
 
-        // Only now is it known whether the instances differ, because each call of Fold may have found a difference.
+        // Only now is it known whether the instances differ, because each FoldConstraints may have found a difference.
         if (_instancesDiffer) return input with { Colocations = [.. input.Colocations, .. BuildAntiColocations()] };
         return input with
         {
@@ -155,6 +160,7 @@ internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClon
         ];
         return new ResourceDefinition(ResourceKind.Clone, _cloneId)
         {
+            // Options with the value 0 or false are left out.
             Meta = [ExportedCluster.CreateBlock(meta.Where(each => each.Value is not ("0" or "false")))],
             Children = [WithoutNumber(first.Id == _cloneId ? first.Children[0] : first)],
         };
@@ -166,7 +172,7 @@ internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClon
 
     /// <summary>
     /// Returns the anti-colocations that keep separate instances on different nodes. Colocations can express a limit of
-    /// one instance per node, but no other limit.
+    /// one instance per node, but no other limit. So there are none for a clone with another limit, or with roles.
     /// </summary>
     private IEnumerable<ColocationConstraint> BuildAntiColocations() =>
         from later in clone is { NodeMax: 1, PromotedMax: 0 } ? _instances : []

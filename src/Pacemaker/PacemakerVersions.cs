@@ -26,21 +26,22 @@ internal static class PacemakerVersions
     public static string NewName(string option) => Array.Find(Renamed, each => each.Old == option).New ?? option;
 
     /// <summary>
-    /// Whether the CIB comes from Pacemaker 3 or later. Text from pcs or crm has no feature set, so only
-    /// <c>dc-version</c> shows its version.
+    /// Whether the CIB comes from Pacemaker 3 or later, judged by its feature set, or else by its schema, or else by
+    /// the option <c>dc-version</c>. A CIB that was converted from the output of pcs or crm has only that option.
     /// </summary>
     public static bool IsAtLeast3(CibElement root)
     {
         if (Version.TryParse(root.Peek("crm_feature_set"), out var features)) return features >= Pacemaker3FeatureSet;
         // Version 4 of the CIB schema came with Pacemaker 3.
         if (root.Peek("validate-with")?.StartsWith("pacemaker-4", StringComparison.Ordinal) == true) return true;
+        // dc-version is Pacemaker's version, such as 3.0.1.
         return OptionsIn(root)
             .Any(each => each.Peek("name") == "dc-version" && each.Peek("value") is [>= '3' and <= '9', '.', ..]);
     }
 
     /// <summary>
-    /// Returns the options under the names that the scheduler uses. A new name overrides its old one, whichever sets
-    /// they are in.
+    /// Returns the options under the old names that the scheduler uses. If an option is set under both names, the new
+    /// name wins, even if the two are in different blocks. That does not apply to a new name in a block with a rule.
     /// </summary>
     public static List<AttributeBlock> ForScheduler(IReadOnlyList<AttributeBlock> options, CibElement root)
     {
@@ -48,6 +49,8 @@ internal static class PacemakerVersions
             .SelectMany(block => block.Values)
             .Select(pair => pair.Key);
         var overriddenOldNames = unconditionalNames.Intersect(NewNames).Select(OldName).ToList();
+
+        // Pacemaker 3 also renamed a value: no-quorum-policy=fence used to be called suicide.
         var blocks = options.Select(block => block with
         {
             Values =
@@ -72,6 +75,7 @@ internal static class PacemakerVersions
             || (name == "node-pending-timeout" && Written.Milliseconds(value) > 0)
         select new CibRemark(pair.Line, name);
 
+    /// <summary>Returns all elements of the CIB's <c>crm_config</c> section, without marking any as read.</summary>
     private static IEnumerable<CibElement> OptionsIn(CibElement root) =>
         root.UnmarkedChildren.SelectMany(each => each.UnmarkedChildren)
             .Where(each => each.Name == "crm_config").SelectMany(each => each.Subtree);

@@ -20,6 +20,7 @@ internal static class ResourcePattern
                select location with { Resources = [id],
                    Rules = [.. location.Rules.Select(rule => SubstituteGroups(rule, match))] },
         ];
+        // A pattern that matches nothing cannot affect a plan, so it is not reported as unsupported.
         if (expanded.Count == 0) element.IgnoreAttributes("rsc-pattern");
         return expanded;
     }
@@ -38,9 +39,10 @@ internal static class ResourcePattern
         ],
     };
 
-    /// <summary>In the name of a node attribute, <c>%0</c> to <c>%9</c> stand for the groups of the match.</summary>
+    /// <summary>In the name of a node attribute, <c>%0</c> to <c>%9</c> stand for the regex's capture groups.</summary>
     private static string SubstituteGroups(string name, Match match)
     {
+        // An inverted pattern selects the ids that do not match, so there are no captures.
         if (!match.Success) return name;
         for (var digit = 0; digit <= 9; digit++)
             name = name.Replace($"%{digit}", match.Groups[digit].Value, StringComparison.Ordinal);

@@ -2,7 +2,10 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>Reads the resources of a CIB, and merges each template into the resources that use it.</summary>
+/// <summary>
+/// Reads the resources of a CIB (Pacemaker's XML configuration), and merges each template into the resources that use
+/// it.
+/// </summary>
 /// <remarks>
 /// <c>IgnoreAttributes</c> marks XML attributes as deliberately unused, so that they are not reported as unsupported,
 /// and returns the element. A "block" is one set of name-value pairs.
@@ -62,6 +65,7 @@ internal sealed class ResourceReader(AttributeReader attributeReader, CibElement
         var values = meta.Concat(attributeReader.ReadBlocks(configuration?.Child("rsc_defaults"), "meta_attributes"))
             .SelectMany(block => block.Values).ToLookup(pair => pair.Key, pair => pair.Value);
         if (values.Contains("globally-unique")) return false;
+        // Pacemaker writes this count in its notation for scores.
         var instancesPerNode = Written.Score(values["clone-node-max"].FirstOrDefault("1"));
         return instancesPerNode > 1;
     }

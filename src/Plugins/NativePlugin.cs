@@ -41,6 +41,7 @@ internal sealed unsafe class NativePlugin : IPlugin, ITieBreaker
 
     public string License { get; }
 
+    /// <summary>Asks the plug-in whether nodes with exactly half of the votes should get quorum.</summary>
     public QuorumAnswer Decide(NodeSet half, NodeSet others) => _breakTie(half.Bits, others.Bits) switch
     {
         < 0 => QuorumAnswer.No,

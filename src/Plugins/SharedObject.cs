@@ -24,6 +24,7 @@ internal static partial class SharedObject
     public static nint Load(string path)
     {
         var bytes = PluginFile.Read(path);
+        // The magic number of an ELF file, followed by its class, in which 2 means 64 bits.
         if (bytes.Length < HeaderLength || !bytes.AsSpan().StartsWith("\u007fELF\u0002"u8))
             throw new PluginRefused($"{path} is not a 64-bit shared object; build it with: cc -shared -fPIC");
         // Reject a truncated file, because dlopen() would map its missing end and crash there.
@@ -43,12 +44,17 @@ internal static partial class SharedObject
         var copy = new SafeFileHandle(descriptor, ownsHandle: true);
         var name = $"/proc/self/fd/{descriptor}";
         RandomAccess.Write(copy, bytes, 0);
-        // Call dlerror() once in advance. The runtime binds it at its first call, which would clear dlopen()'s error.
+        // Call dlerror() once in advance. The .NET runtime resolves an import at its first call, and resolving
+        // dlerror() after a failed dlopen() would clear the error that is to be read.
         LastError();
         var library = Open(name, BindNow);
         if (library == 0)
+        {
+            // Close the copy, and report the loader's message without the /proc path, which means nothing to a user.
             using (copy)
                 throw new IOException(Marshal.PtrToStringUTF8(LastError())?.Replace($"{name}: ", ""));
+        }
+
         Loaded.Add((bytes, copy, library));
         return library;
     }

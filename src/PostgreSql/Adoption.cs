@@ -52,6 +52,7 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
         // If this resource already runs in another data directory, the parameters would move it.
         var runningData = ServerProcess.FindKeepers(context.Resource).Values.FirstOrDefault(data => data != paths.Data);
         if (runningData is not null) CheckDataDirectoryChange(paths with { Data = runningData });
+        // The remaining checks concern the data, which is about to be replaced.
         if (HasUnfinishedData) return;
         if (paths.HasData) CheckData();
         else CheckDataFolderIsEmpty();
@@ -116,6 +117,8 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
     {
         var setup = new TrialSetup(context.Options.Settings, context.Options.HbaRules);
         if (!HasUsedData || HasUnfinishedData) return setup with { LacksCertificates = true };
+
+        // Check sets Error if the node's own configuration does not load. The trial then leaves that configuration out.
         var nodeSettings = new OperatorSettings(paths, () => new ServerOptions(each => each.Default ?? ""));
         nodeSettings.Check();
         return setup with
@@ -148,7 +151,7 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
     /// <param name="running">The paths at which this node's copy currently runs.</param>
     private void CheckDataDirectoryChange(ServerPaths running)
     {
-        // An upgrade, or the undoing of one, has permitted the move to this version.
+        // An upgrade, or the undoing of one, permits the move by writing the target version to the permit file.
         if (ServerFiles.ReadIfAccessible(running.PermitFile) == $"{InstalledVersion}") return;
         if (running.HasData)
         {
@@ -181,6 +184,9 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
                 $"{paths.Data} is of PostgreSQL {dataVersion}, and the programs of {InstalledVersion}: set 'version'");
         if (File.Exists(paths.InData("recovery.signal")))
             throw CreateRefusal($"{paths.Data} has recovery.signal: let PostgreSQL finish that recovery first");
+
+        // If a last working copy of the operator's settings is saved, test whether the current settings still load. The
+        // port is read below from whichever of the two is usable.
         var settings = new OperatorSettings(paths, () => new ServerOptions(each => each.Default ?? ""));
         if (settings.IsSaved) settings.Check();
         if (paths.Owner == "" && HasUsedData)
@@ -189,9 +195,10 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
             CheckWalLevelStays();
         }
 
-        // If the parameter 'port' is unset, the data's own configuration must name the default port. There is one
-        // exception. A package of a second major version configures the next free port, and an upgrade will replace
-        // that setting, even on a node that was down during the upgrade.
+        // If the parameter 'port' is unset, the data's own configuration must name the default port. Data that awaits
+        // an upgrade is exempt: the package of a second major version configures the next free port, but the upgrade
+        // will replace that setting. Data awaits an upgrade if configuration files of the old version wait to be
+        // installed, or if 'version' is set and the data is still unused, as on a node that missed the upgrade.
         var awaitsUpgrade = new CarriedFiles(paths).AreWaiting || (context.Options.Version is not null && !HasUsedData);
         if (context.Parameter("port") is not null || !File.Exists(paths.Config) || awaitsUpgrade) return;
         var port = _programs.ReadSetting("port", settings.UsableFile);
@@ -219,10 +226,10 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
     /// </summary>
     private void CheckWalLevelStays()
     {
-        if (!ServerFiles.ReadIfAccessible(paths.InData("postmaster.opts")).Contains("wal_level=logical")
-            || ConfigurationText.Parse(context.Options.Settings).Any(line => line.Sets("wal_level"))
-            || _programs.ReadSetting("wal_level", paths.Config) == "logical")
-            return;
+        var commandLine = ServerFiles.ReadIfAccessible(paths.InData("postmaster.opts"));
+        if (!commandLine.Contains("wal_level=logical")) return;
+        var isSetInClusterFile = ConfigurationText.Parse(context.Options.Settings).Any(line => line.Sets("wal_level"));
+        if (isSetInClusterFile || _programs.ReadSetting("wal_level", paths.Config) == "logical") return;
         throw CreateRefusal("only the server's command line has wal_level=logical: add it to 'settings'");
     }
 

@@ -150,6 +150,7 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
                 // Start over if the whole state is replaced, because it may belong to another generation.
                 if (response.IsWhole && State is not null) return;
                 foreach (var entry in response.Entries) state = state.With(entry.Key, entry.Value, entry.Changed);
+                // Applying a null value removes the key.
                 foreach (var removed in response.Gone) state = state.With(removed.Key, null, revision: 0);
                 // IsMore: the update continues in the next response, so publish nothing yet.
                 if (response.IsMore) continue;
@@ -170,10 +171,17 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
         await foreach (var update in cluster.State.WatchAsync(PrivatePrefix))
         {
             var password = update.Entries.FirstOrDefault(each => each.Key == passwordKey)?.Value;
-            if (password is not null) Login = new ReplicationLogin(password);
-            // Revision 0 writes the password only if none exists, so of several keepers one wins.
+            if (password is not null)
+            {
+                Login = new ReplicationLogin(password);
+            }
             else if (update.IsWhole || update.Removed.Contains(passwordKey))
+            {
+                // The password is missing from a complete listing (IsWhole), or was removed. Revision 0 writes a new
+                // one only if none exists, so if several keepers try, one wins.
                 await cluster.State.TrySetAsync(passwordKey, ReplicationLogin.NewPassword(), revision: 0);
+            }
+
             KeepWalFrom = ValueOf(ClusterEntry.KeptFrom) ?? KeepWalFrom;
             Archived = ValueOf(ClusterEntry.Archived) ?? Archived;
             SettingsDigest = ValueOf("settings") ?? SettingsDigest;

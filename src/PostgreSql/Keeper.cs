@@ -25,7 +25,8 @@ internal sealed class Keeper : IDisposable
     private static readonly TimeSpan StartupGrace = TimeSpan.FromSeconds(1);
 
     private readonly AutoResetEvent _wakeUp = new(false);
-    private readonly Stopwatch _sinceReport = Stopwatch.StartNew(), _sinceStep = Stopwatch.StartNew();
+    private readonly Stopwatch _sinceReport = Stopwatch.StartNew();
+    private readonly Stopwatch _sinceStep = Stopwatch.StartNew();
     private readonly ServerPaths _paths;
     private readonly NodeId _self;
     private readonly string _resource;
@@ -139,9 +140,12 @@ internal sealed class Keeper : IDisposable
         var state = _login is null ? null : _cluster.State;
         var members = _cluster.Membership.Members;
         if (state is not null) ApplyClusterState(state);
+
+        // A reload action of the agent makes the periodic maintenance run in this round.
         var previousReloads = _reloadCount;
         _reloadCount = _goal.Reloads;
         if (_reloadCount != previousReloads) _maintenance.IsDue = true;
+
         var (local, details) = Observe();
         var context = _goal.Context;
         // The attempt is the id of the promotion that the agent has requested, or zero if it has requested none.
@@ -155,6 +159,7 @@ internal sealed class Keeper : IDisposable
             PromotionTimeout = _goal.PromotionTimeout,
             WallClockMicroseconds = (DateTime.UtcNow - DateTime.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond,
         };
+
         var isPublished = Publish(input);
         var step = CopyRules.Decide(_electionStallDetector.Observe(input));
         // A waiting reload action ends once the cluster has a report that was made after it.
@@ -162,8 +167,9 @@ internal sealed class Keeper : IDisposable
         // The log may be on a disk that hangs. So write to it only once the cluster has the report, or cannot be
         // reached.
         if (isPublished || state is null) LogFaultIfChanged(local.Fault);
-        // A server that has nothing to replay either accepts sessions within moments, or does so only once it streams
-        // or is promoted. So after the grace period it no longer counts as starting.
+
+        // Decide whether the agent's start action may end. A server with no WAL to replay either accepts sessions
+        // within moments, or only once it streams or is promoted. So it counts as starting only for the grace period.
         var isStarting =
             local.Server == ServerState.Starting && (local.IsReplaying || _sinceStep.Elapsed < StartupGrace);
         var hasFinishedStarting = !isStarting && step is not CopyStep.Start;
@@ -198,6 +204,8 @@ internal sealed class Keeper : IDisposable
     private TimeSpan GetPollDelay(bool isUrgent)
     {
         const int minMilliseconds = 5;
+
+        // Wait a twentieth of that time if the wait is urgent, and otherwise a quarter.
         var divisor = isUrgent ? 20 : 4;
         var milliseconds = _sinceStep.ElapsedMilliseconds / divisor;
         return TimeSpan.FromMilliseconds(Math.Clamp(milliseconds, minMilliseconds, MaxPollDelay.TotalMilliseconds));
@@ -225,7 +233,8 @@ internal sealed class Keeper : IDisposable
         var standbys = record.Rule.Awaited.Concat(record.Near);
         var candidates = standbys.Aggregate(NodeSet.Empty, (nodes, each) => nodes + each.Node);
         var isPrimary = record.Primary?.Node == _self;
-        return candidates.Where(node => isPrimary && !IsNeverSync(node));
+        if (!isPrimary) return NodeSet.Empty;
+        return candidates.Where(node => !IsNeverSync(node));
 
         bool IsNeverSync(NodeId node) =>
             _goal.Context.GetNodesMatching(_goal.Context.Settings.IsNeverSync).Contains(node);
@@ -267,9 +276,11 @@ internal sealed class Keeper : IDisposable
     {
         switch (step)
         {
+            // Write the database record, on condition that it has not changed since it was read.
             case CopyStep.Commit(var record):
                 _cluster.TryWrite(DatabaseKeys.GetRecordKey(_resource), record.ToText(), input.State?.Revision ?? 0);
                 return false;
+            // Check the server that this standby follows.
             case CopyStep.Check when input.Local.Upstream is { } node:
                 _copy.StartUpstreamCheck(GetServerOnNode(node, input), input.Local.Position);
                 return false;

@@ -137,6 +137,7 @@ internal sealed class KeeperGoal(CopyContext initialContext, Action wakeKeeper)
         switch (action)
         {
             case "start":
+                // A start, like a reload, succeeds (exit code 0) even if its wait times out.
                 var waited = Stopwatch.StartNew();
                 WaitUntil(() => _lastRound.IsSettled || waited.Elapsed > MaxActionWait);
                 return 0;
@@ -170,6 +171,7 @@ internal sealed class KeeperGoal(CopyContext initialContext, Action wakeKeeper)
         if (isNewAttempt) _attempt = (ulong)Random.Shared.NextInt64(1, long.MaxValue);
         var ownAttempt = _attempt;
         WaitUntil(() => _attempt != ownAttempt || HasBecomePrimary() || HasCallerGone());
+        // If the wait has ended because the caller has gone, abandon the attempt.
         if (!HasBecomePrimary()) Decline(ownAttempt);
         // If the attempt has failed (_attempt is zero), wait until the keeper has seen that and runs no primary. There
         // is no wait if this attempt has succeeded, or if a later action has begun another.

@@ -7,10 +7,13 @@ using static Ocf.Real.ChildProcess;
 namespace Ocf.PostgreSql;
 
 /// <summary>
-/// Starts, queries and kills the <see cref="Keeper"/> process on behalf of an agent action. The keeper is a session
-/// leader, and it and its child programs hold a lock on its pid file. A stop therefore finds a <c>pg_rewind</c> whose
-/// keeper has died, and kills no unrelated process after a reboot.
+/// Starts, queries and kills the <see cref="Keeper"/> process on behalf of an agent action.
 /// </summary>
+/// <remarks>
+/// The keeper leads a session of its own, and writes its process id to a lock file. The keeper and its child programs
+/// all hold the lock on that file, so the lock shows whether any of them still runs. A stop therefore finds a
+/// <c>pg_rewind</c> whose keeper has died. After a reboot the lock is free, so a stale process id kills nothing.
+/// </remarks>
 internal sealed class KeeperProcess(ServerPaths paths)
 {
     public const string Argument = ServerProcess.KeeperArgument;
@@ -31,6 +34,7 @@ internal sealed class KeeperProcess(ServerPaths paths)
     {
         get
         {
+            // Without the lock file, search the process list for a keeper of this data directory.
             if (!IsLockUsable) return ServerProcess.FindKeepers(paths.Owner).ContainsValue(paths.Data);
             using var lockHandle = TryLock();
             return lockHandle is null;
@@ -57,12 +61,15 @@ internal sealed class KeeperProcess(ServerPaths paths)
     public void Start(string resource, SafeFileHandle log, SafeFileHandle lockHandle)
     {
         using var devNull = File.OpenHandle("/dev/null", share: FileShare.ReadWrite);
+        // The variables switch off .NET's diagnostics, and limit the youngest heap generation to 4 MiB (hexadecimal).
         var launch = Launch.ForCommand(
             [AgentCommands.Program, Argument, resource, paths.Data], ("DOTNET_EnableDiagnostics", "0"),
             ("DOTNET_GCgen0size", "400000"));
-        if (Spawn.StartDetached(launch, GetDescriptorNumber(devNull), GetDescriptorNumber(log),
-            GetDescriptorNumber(log), GetDescriptorNumber(lockHandle)) < 0)
-            throw new IOException($"{launch.Path} cannot be run");
+        // The descriptors are standard input, output and error, followed by the lock.
+        var spawnResult = Spawn.StartDetached(
+            launch, GetDescriptorNumber(devNull), GetDescriptorNumber(log), GetDescriptorNumber(log),
+            GetDescriptorNumber(lockHandle));
+        if (spawnResult < 0) throw new IOException($"{launch.Path} cannot be run");
     }
 
     /// <summary>
@@ -71,8 +78,9 @@ internal sealed class KeeperProcess(ServerPaths paths)
     public SafeFileHandle AcquireLock()
     {
         if (!IsLockUsable) File.Delete(LockFile);
-        File.AppendAllText(LockFile, "");
+        File.AppendAllText(LockFile, ""); // Creates the file if it is missing.
         var lockHandle = TryLock() ?? throw new IOException($"another agent uses {paths.Data}");
+        // Remove the previous keeper's process id and failure.
         RandomAccess.SetLength(lockHandle, 0);
         File.Delete(FailureFile);
         return lockHandle;
@@ -89,6 +97,7 @@ internal sealed class KeeperProcess(ServerPaths paths)
             socket.Connect(new UnixDomainSocketEndPoint(SocketName));
             using var stream = new NetworkStream(socket);
             new BinaryWriter(stream).Write(string.Join('\0', [action, .. context.Variables]));
+            // The reply is one byte. ReadByte returns -1 if the keeper closes the connection without one.
             return stream.ReadByte() switch
             {
                 HungReply =>

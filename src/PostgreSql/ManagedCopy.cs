@@ -71,8 +71,8 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     private int _failedFetches;
 
     /// <summary>
-    /// The round in which the server was last started; zero for none. A round is a number that identifies one stage of
-    /// one restore or upgrade.
+    /// The round of a restore or an upgrade in which the server was last started; zero for none. Each stage of such a
+    /// procedure has its own round number.
     /// </summary>
     private ulong _startRound;
 
@@ -85,7 +85,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     /// <summary>Whether the standby has streamed since the last <see cref="Attach"/>.</summary>
     private bool _hasStreamed;
 
-    /// <summary>Whether an earlier attachment has ended without a stream, and there has been none since.</summary>
+    /// <summary>Whether an earlier attachment never led to streaming, and the standby has not streamed since.</summary>
     private bool _hasFailedToStream;
 
     /// <summary>Whether a copy from a backup was made or attempted since the standby last streamed.</summary>
@@ -154,11 +154,11 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         _canResume = null;
     }
 
-    /// <summary>Gives the copy a new id, so that the cluster no longer mistakes it for the copy that it was.</summary>
+    /// <summary>Gives the copy a new id, so that what the cluster knows about the old id no longer applies.</summary>
     public void RenewId() => _data.RenewId();
 
     /// <summary>Starts the server as a standby without an upstream.</summary>
-    /// <param name="round">See <see cref="LocalCopy.StartedIn"/>.</param>
+    /// <param name="round">The round of the restore or upgrade that starts the server; zero for none.</param>
     public void Start(ulong round)
     {
         Detach();
@@ -235,7 +235,9 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     }
 
     /// <summary>Starts a background job that rewinds this copy or replaces it with a new one.</summary>
-    /// <param name="previous">Where the database ran before its last upgrade.</param>
+    /// <param name="previous">
+    /// Where the database was installed before its last upgrade, in case this copy has missed that upgrade.
+    /// </param>
     public void StartRebuild(
         CopyJob kind, NodeId node, UpstreamServer source, bool isFromBackup = false, ServerPlace? previous = null)
     {
@@ -244,10 +246,11 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         var divergence = _divergence;
         // Data of the same database that has not diverged holds nothing that the source lacks.
         var isMerelyOutdated = isWhole && divergence is null && _onDisk.System == source.System;
+        // The job changes the data, so what the cluster knows about this copy's id will no longer be true.
         if (isWhole) _data.RenewId();
         _upstream = node;
         _failedFetches = 0;
-        // A copy gets one try from a backup. If it needs another rebuild before it has streamed, the backup was no use.
+        // A backup is tried only once. If the copy needs another rebuild before it has streamed, the backup was no use.
         _hasTriedBackup |= isFromBackup;
         _dataJob = StartJob(kind, jobSteps =>
         {
@@ -267,7 +270,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         });
     }
 
-    /// <summary>Starts a background job that fetches the WAL after that position from the archive.</summary>
+    /// <summary>Starts a background job that fetches the WAL after <paramref name="end"/> from the archive.</summary>
     public void StartFetch(UpstreamServer upstream, WalPosition end)
     {
         EndUpstreamCheck();
@@ -292,7 +295,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         Procedures.TrackWork(facts.Procedure.Round, _dataJob.Work);
     }
 
-    /// <summary>Ends a replacement, by keeping the new data or by putting the previous data back.</summary>
+    /// <summary>Ends a restore or an upgrade, by keeping the new data or by putting the previous data back.</summary>
     public void EndReplacement(bool isAdopted)
     {
         if (isAdopted) ReplacementMark.Adopt(paths);
@@ -303,6 +306,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         _divergence = null;
     }
 
+    /// <summary>Sets the rule for synchronous replication, if the server is the primary.</summary>
     public void Apply(SyncRule rule) => _primary?.Apply(rule);
 
     /// <summary>
@@ -429,7 +433,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         return new RunningJob(kind, data, Background.Run(plan(data), wake), cancellation);
     }
 
-    /// <summary>Waits for the job, if there is one, records its outcome, and inspects the data again.</summary>
+    /// <summary>Waits for the data job, if there is one, records its outcome, and inspects the data again.</summary>
     private void EndJob()
     {
         if (_dataJob is not { } job) return;

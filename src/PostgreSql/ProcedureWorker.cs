@@ -37,12 +37,15 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
     private Task _cleanUp = Task.CompletedTask;
 
     /// <summary>
-    /// The procedure id and the files of the restore that may have files on the disk; null if none has. The initial
-    /// value, with the id zero, stands for the files that an earlier keeper may have left, so that they are deleted.
+    /// The restore whose files may be on the disk, by its procedure id; null if there is none. An earlier keeper may
+    /// have left files too, so the field starts with the unused id zero, which gets those files deleted.
     /// </summary>
     private (ulong Procedure, RestorePreparation? Files)? _restoreOnDisk = (0, null);
 
-    /// <summary>The state of the latest check or job; null if there is none.</summary>
+    /// <summary>
+    /// The state of the latest check or job; null if there is none. Its <c>Failure</c> is null while the work runs,
+    /// empty after a success, and otherwise the error.
+    /// </summary>
     public ProcedureWork? Work
     {
         get
@@ -70,6 +73,7 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
         void Check()
         {
             var upgrade = new UpgradeJob(paths, server, jobSteps, facts.Record, procedure);
+            // Only a restore has no target place.
             if (procedure.Goal.Place is not { } targetPlace) restore?.Check(isPrimary);
             else if (procedure.Goal.Task == DatabaseTask.Upgrade) upgrade.Check(targetPlace, isPrimary);
             else upgrade.CheckUndo(targetPlace, self);
@@ -79,6 +83,7 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
     /// <summary>Returns the upgrade or restore job to run in the stage <see cref="DatabaseStage.Working"/>.</summary>
     public Action PlanReplacement(ProcedureFacts facts, DataJobSteps jobSteps)
     {
+        // An upgrade or its undoing has a source place, and a restore has none.
         if (facts.Procedure.From is { } sourcePlace)
             return () => new UpgradeJob(paths, server, jobSteps, facts.Record, facts.Procedure).Run(sourcePlace);
         return CreateRestoreJob(facts, jobSteps).Run;
@@ -91,8 +96,8 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
     public void TrackWork(ulong round, Task? task) => _lastWork = task is null ? null : (round, task);
 
     /// <summary>
-    /// Follows the procedure in the database record: cancels a check that nobody waits for, deletes files that a
-    /// restore no longer needs, and updates the permit file.
+    /// Catches up with the procedure in the database's replicated record: cancels a check of an earlier round, deletes
+    /// files that a restore no longer needs, and updates the permit file.
     /// </summary>
     public void SyncWithRecord(DatabaseRecord record)
     {
@@ -103,22 +108,21 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
         // A restore needs its files until the stage Following, in which it only waits for the standbys to stream.
         var isRestoring =
             procedure is { Stage: < DatabaseStage.Following } && procedure.Id == _restoreOnDisk?.Procedure;
-        // Failure is null while the work runs, empty after a success, and otherwise the error.
         var isWorkRunning = Work is { Failure: null };
         if (_restoreOnDisk is not null && !isRestoring && !isWorkRunning) DiscardRestore();
         UpdatePermitFile(record);
     }
 
     /// <summary>
-    /// Writes the permit file, or deletes it if there is nothing to permit. The agent refuses a change of the
-    /// resource's parameters to another major version, unless this file names that version.
+    /// Writes the permit file, or deletes it if there is nothing to permit. The file names the one other major version
+    /// to which the agent lets an operator change the resource's parameters.
     /// </summary>
     private void UpdatePermitFile(DatabaseRecord record)
     {
         var procedure = record.Procedure;
-        // While an upgrade or its undoing is prepared, permit the version that it leads to. Otherwise, if an operator
-        // has begun to undo the last upgrade, permit the upgraded version, which is the successor of the version before
-        // that upgrade (Former). A missing version gives an empty text.
+        // While an upgrade or its undoing is being prepared, permit the version that it leads to. Otherwise permit
+        // Former.Successor, which is set once an operator has begun to undo the last upgrade, and is the version that
+        // the upgrade had led to. If there is no such version, the text is empty.
         var permittedVersion = procedure is { Stage: DatabaseStage.Checking or DatabaseStage.Ready, IsCheckOnly: false }
             ? $"{procedure.Goal.Place?.Version}"
             : $"{record.Former?.Successor?.Version}";

@@ -22,10 +22,10 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     /// <summary>The state of the server at the last call of <see cref="RunIfDue"/>.</summary>
     private ServerState _lastServerState;
 
-    /// <summary>The last measurement of the disks, as it was. <see cref="Room"/> delays a primary's "full".</summary>
+    /// <summary>The last measurement. <see cref="Room"/> differs when a primary's disk is first found full.</summary>
     private DiskRoom _lastRoom;
 
-    /// <summary>The digest of the primary's settings as of the last round, to compare this copy's with.</summary>
+    /// <summary>The digest of the primary's settings at the last call. This copy's settings are compared to it.</summary>
     private string _primarySettingsDigest = "";
 
     /// <summary>The warnings and errors of the last run; empty if there are none.</summary>
@@ -44,8 +44,9 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     public bool IsDue { get; set; }
 
     /// <summary>
-    /// Runs the maintenance if it is due. It is due immediately when the server starts, because a full disk may end it
-    /// within seconds, and when it begins to accept sessions, because the other copies need their slots.
+    /// Runs the maintenance every <see cref="Interval"/>, or earlier if something has changed. It runs at once when the
+    /// server starts, because a full disk may crash the server within seconds. It also runs at once when the server
+    /// begins to accept sessions, because the other copies need their replication slots.
     /// </summary>
     public void RunIfDue(LocalCopy local, CopyContext context, ReplicationLogin? login)
     {
@@ -58,6 +59,7 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
         // itself, that list is void.
         if (local.Server == ServerState.Primary && Facts is { Differing: [_, ..] })
             Facts = Facts with { Differing = [] };
+
         _lastServerState = local.Server;
         _primarySettingsDigest = cluster.SettingsDigest;
         IsDue = false;
@@ -65,6 +67,7 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
         {
             Fault = "";
             Facts = null;
+            // This only cancels the background work on the archive. The object stays usable.
             Dispose();
             return;
         }
@@ -74,6 +77,7 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
         {
             new Postmaster(paths).RotateLog();
             server.EnsureHbaRules();
+            // A server that is still starting accepts no session.
             Fault = local.Server == ServerState.Starting ? "" : RunInSession(local, context, login);
         });
         RunRecordingFault(() => MeasureDiskSpace(local.Server == ServerState.Primary));
@@ -126,6 +130,7 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     private string RunInSession(LocalCopy local, CopyContext context, ReplicationLogin? login)
     {
         var isPrimary = local.Server == ServerState.Primary;
+        // Runs an SQL statement, and returns its rows.
         Func<string, List<string[]>> query = isPrimary ? server.Query : server.Sessions.QueryWithShortTimeout;
 
         // Every copy has slots for the others, and keeps the WAL from the position that the primary publishes.
@@ -133,8 +138,8 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
         slots.EnsureSlotsFor(context.GetNodesMatching(_ => true));
         if (local.IsStreaming) slots.AdvanceOnStandby(WalText.ParseLsn(cluster.KeepWalFrom));
 
-        // While another copy is being rewound or copied from this primary, the primary may have to make the replication
-        // role a superuser, and to hide lost+found from the base backup.
+        // A "repair" rewinds another copy, or clones it from this primary. During a repair the primary may have to make
+        // the replication role a superuser, and to hide the lost+found directory from the base backup.
         var members = context.GetNodesMatching(name => cluster.Membership.Members.Any(each => each.Name == name));
         var repairAccess =
             new RepairAccess(paths, [.. cluster.State?.ReportsOf(members).Select(each => each.Copy) ?? []]);
@@ -144,7 +149,8 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
         var archiveFault = AdvanceArchive(query, local, context);
         if (isPrimary)
         {
-            // The slots must keep the WAL that is not archived yet. A suspended archive sets no such bound.
+            // The slots must keep the WAL that is not archived yet. HoldsArchiving means that archiving is suspended,
+            // and the archive then needs no WAL.
             var neededByArchive = server.HoldsArchiving ? ulong.MaxValue : _walArchive.RetainFromLsn;
             cluster.PublishKeepWalFrom(slots.AdvanceOnPrimary(neededByArchive));
         }
@@ -178,6 +184,10 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
         return _walArchive.Warning;
     }
 
+    /// <summary>
+    /// Collects the facts for this copy's report. A primary also publishes the digest of its settings, and a streaming
+    /// standby drops its outdated logical slots.
+    /// </summary>
     private ServerFacts ReadFacts(Func<string, List<string[]>> query, LocalCopy local, SettingsSurvey settings)
     {
         var isPrimary = local.Server == ServerState.Primary;

@@ -5,6 +5,7 @@ namespace Ocf.Scenarios;
 /// <summary>Reads <c>other-cluster</c>: a whole cluster at another site of the arbitrated tickets.</summary>
 internal static class OtherClusterReader
 {
+    /// <summary>Reads the other cluster, and creates the context in which scenario steps for it are read.</summary>
     /// <param name="mainYaml">
     /// The main cluster's YAML. Its <c>tickets</c> are used if the other cluster declares none.
     /// </param>

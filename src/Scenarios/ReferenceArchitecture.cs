@@ -33,7 +33,8 @@ internal sealed class ReferenceArchitecture
     {
         using var stream =
             typeof(ReferenceArchitecture).Assembly.GetManifestResourceStream(embeddedFileName) ?? Stream.Null;
-        // The samples call their address "vip", but the scenario file may refer to a cluster resource named "g1".
+        // The samples call their IP address "vip". Rename it, because the claims and workloads of a scenario with a
+        // generated cluster rely on a resource named "g1".
         var text = new StreamReader(stream).ReadToEnd().Replace("vip", "g1", StringComparison.Ordinal);
         _cluster = ClusterFileReader.Read(Encoding.UTF8.GetBytes(text), embeddedFileName).Value?.Cluster
             ?? throw new InvariantViolation($"{embeddedFileName} is no cluster file");
@@ -51,6 +52,8 @@ internal sealed class ReferenceArchitecture
     {
         var draft = new ScenarioDraft(file.With("cluster", _clusterYaml), choices, features: []);
         if (!draft.MayChooseFaults) return draft;
+
+        // Choose the kinds of random fault. Fence devices (other than a plain watchdog) and a witness can fail too.
         var switchFaults = _cluster.Fencing.Any(each => each.IsShared) ? ", switch-error, switch-hang" : "";
         var witnessFaults = _cluster.Quorum.Witness is null ? "" : ", witness-down, witness-cut";
         draft.SetOnChaosIfAbsent("mix", $"[{FaultMix}{switchFaults}{witnessFaults}]");

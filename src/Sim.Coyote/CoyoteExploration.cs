@@ -8,7 +8,14 @@ using Settings = Microsoft.Coyote.Configuration;
 
 namespace Ocf.Sim.Coyote;
 
-/// <summary>Configures one Coyote engine and runs it from its first iteration to its last.</summary>
+/// <summary>
+/// Configures one engine of Coyote, Microsoft's systematic concurrency tester, and runs it. Each iteration of the engine
+/// is one simulated run with another schedule.
+/// </summary>
+/// <remarks>
+/// Ocf's own checkers judge each run. Their verdict is passed to Coyote's monitors, so that Coyote reports a bug and
+/// stops. A native build has no monitors, and there this class stops the engine itself.
+/// </remarks>
 /// <param name="runOnce">Performs one run on the iteration's root operation, and returns its failure or null.</param>
 internal sealed class CoyoteExploration(CoyoteSearch search, ulong seed, Func<Operations, Failure?> runOnce)
 {
@@ -32,7 +39,8 @@ internal sealed class CoyoteExploration(CoyoteSearch search, ulong seed, Func<Op
     {
         using var engine = TestingEngine.Create(Configure(), (Action)RunIteration);
         engine.SetLogger(new TextWriterLogger(TextWriter.Null, VerbosityLevel.None));
-        // Stop() would return while the iteration still runs. The engine treats this exception as a request to end.
+        // The engine's own Stop() would return while the iteration still runs. So throw after the iteration instead:
+        // the engine treats this exception as a request to end.
         engine.RegisterEndIterationCallBack(_ =>
         {
             if (_isStopped) throw new TaskCanceledException();
@@ -51,8 +59,8 @@ internal sealed class CoyoteExploration(CoyoteSearch search, ulong seed, Func<Op
 
     private void RunIteration()
     {
-        // A depth-first search detects that it is complete at the first scheduling point of an extra iteration, which
-        // it aborts.
+        // A depth-first search starts one iteration too many, and aborts it at its first scheduling point. Offer such
+        // a point at once, so that this extra iteration ends before it is counted as a run.
         SchedulingPoint.Interleave();
         _isStopped = _startedRuns == search.Iterations;
         if (_isStopped) return;
@@ -86,6 +94,7 @@ internal sealed class CoyoteExploration(CoyoteSearch search, ulong seed, Func<Op
             .WithVerbosityEnabled(VerbosityLevel.None)
             .WithTraceAnalysisEnabled(false)
             // Hash the seed: Coyote increments it in each iteration, so adjacent seeds would share most schedules.
+            // The shift keeps 30 bits of the hash.
             .WithRandomGeneratorSeed((uint)(StableHash.Mix(seed, 0) >> 34))
             .WithTestingIterations(uint.MaxValue)
             .WithMaxSchedulingSteps(MaxSteps, MaxSteps)

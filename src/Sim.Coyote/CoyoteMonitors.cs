@@ -6,9 +6,9 @@ using Monitor = Microsoft.Coyote.Specifications.Monitor;
 namespace Ocf.Sim.Coyote;
 
 /// <summary>
-/// Reports the invariants and claims of a run to Coyote as its monitors. The monitors contain no rules: the simulator's
-/// checkers judge each event, and end the run at the first violation. A failing monitor aborts its operation
-/// immediately, so it receives the verdict only after the run's result and trace are complete.
+/// Reports the verdict of a simulated run to Microsoft's testing tool Coyote, through Coyote's monitors. The monitors
+/// contain no rules: the simulator's checkers judge each event, and end the run at the first violation. A failing
+/// monitor aborts the calling code at once, so the verdict is passed only after the result and trace are complete.
 /// </summary>
 internal static class CoyoteMonitors
 {
@@ -25,7 +25,8 @@ internal static class CoyoteMonitors
     }
 
     /// <summary>
-    /// Passes the verdict of a run to the monitors. A liveness failure sends no event, which leaves its monitor hot.
+    /// Passes the verdict of a run to the monitors. For a liveness failure no event is sent, so the liveness monitor
+    /// stays in its "hot" state, which Coyote reports as a failure.
     /// </summary>
     /// <param name="failure">The first failure of the run; null if it passed.</param>
     public static void ReportVerdict(Failure? failure)
@@ -51,8 +52,8 @@ internal static class CoyoteMonitors
     }
 
     /// <summary>
-    /// The liveness monitor. Coyote reports an iteration that ends in the hot state. Coyote's temperature limit counts
-    /// scheduling steps, which are unrelated to time, so the checkers' limit in virtual time applies instead.
+    /// The liveness monitor. Coyote reports a run that ends in the state marked <c>Hot</c>. Coyote can also limit how
+    /// long a monitor stays hot, but counts that in scheduling steps, so the checkers' limit in virtual time is used.
     /// </summary>
     private sealed class Liveness : Monitor
     {

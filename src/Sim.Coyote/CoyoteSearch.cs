@@ -3,9 +3,10 @@ using Ocf.Scenarios;
 namespace Ocf.Sim.Coyote;
 
 /// <summary>
-/// A search strategy that runs one Coyote engine per seed, with one simulator run per iteration. Coyote orders the
-/// inputs that race at a node, and makes all choices of a <c>fault-budget</c>. The seed decides everything else, such
-/// as packet delays, identically in each iteration. The engine stops at the first run that fails.
+/// A search strategy that uses Coyote, Microsoft's tool for systematic concurrency testing, to look for a failing run.
+/// It runs one Coyote engine per seed, with one simulator run per iteration. Coyote orders the inputs that race at a
+/// node, and chooses the faults of a scenario's <c>fault-budget</c>. The seed decides everything else, such as packet
+/// delays, identically in each iteration. The engine stops at the first run that fails.
 /// </summary>
 /// <param name="slot">
 /// Inputs that reach a node within the same slot of this length race with each other. See <see cref="Reordering"/>.

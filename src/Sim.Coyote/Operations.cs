@@ -5,14 +5,21 @@ using ControlledThread = Microsoft.Coyote.Rewriting.Types.Threading.Thread;
 namespace Ocf.Sim.Coyote;
 
 /// <summary>
-/// Represents the simulator's sources of nondeterminism as Coyote's controlled operations, for one iteration. The root
-/// operation runs the world and calls these methods. Each lane (a link, or a node's timers, disk or replies) is an
-/// operation. So is the next move of a fault budget, such as a fault to inject. Operations persist across scheduling
-/// points, so a priority or a delay that Coyote assigns to one has a lasting effect.
+/// Lets Coyote, Microsoft's systematic concurrency tester, make the simulator's nondeterministic choices in one test
+/// iteration. Coyote only chooses which "operation" (a controlled thread) runs next, so each source of nondeterminism
+/// is represented by an operation.
 /// </summary>
 /// <remarks>
-/// Coyote keeps an operation enabled once its wait condition has been true. Each method therefore returns only when all
-/// other operations are waiting again, because one left enabled would add equivalent schedules.
+/// <list type="bullet">
+/// <item>The root operation runs the simulated world, and calls the methods of this class.</item>
+/// <item>
+/// Each "lane" has an operation. A lane is an ordered source of inputs: a link, or a node's timers, disk or replies.
+/// </item>
+/// <item>The next "move", which is an action of the test such as injecting a fault, has an operation.</item>
+/// </list>
+/// Operations persist across scheduling points, so a priority or a delay that Coyote assigns to one has a lasting
+/// effect. Coyote keeps an operation enabled once its wait condition has been true. Each method therefore returns only
+/// when all other operations are waiting again, because one left enabled would add equivalent schedules.
 /// </remarks>
 /// <param name="isExhaustive">
 /// True for the depth-first strategy, which tracks integer choices separately from schedules and goes wrong if one
@@ -42,7 +49,7 @@ internal sealed class Operations(bool isExhaustive)
     }
 
     /// <summary>
-    /// Lets the next move race with the world's operation. Returns true if Coyote schedules the move first.
+    /// Lets the next move race with the root operation. Returns true if Coyote schedules the move first.
     /// </summary>
     public bool MoveComesFirst()
     {
@@ -139,8 +146,10 @@ internal sealed class Operations(bool isExhaustive)
     /// <summary>The flags by which the root operation controls the operation of the fault budget's next move.</summary>
     private sealed class Move
     {
+        /// <summary>Set by the root operation to let the move run, and cleared by the move when it has run.</summary>
         public bool IsEnabled { get; set; }
 
+        /// <summary>Set by the root operation to end the move's operation.</summary>
         public bool IsOver { get; set; }
     }
 }

@@ -1,16 +1,27 @@
 namespace Ocf.Sim.Coyote;
 
 /// <summary>
-/// Lets Coyote order the inputs that race, which are inputs for one node, in one time slot, from several lanes. Inputs
-/// for different nodes commute (see <see cref="Reordering"/>), so Coyote does not order them. Nor does it order races
-/// of only timers and heartbeats: an idle cluster has thousands, and a scheduler would waste its few priority changes
-/// on them.
+/// Lets Coyote, a tool that explores the schedules of concurrent code, choose the order in which the simulator delivers
+/// racing inputs.
 /// </summary>
+/// <remarks>
+/// A lane is one source of a node's inputs, such as a network link. Inputs race if they are due for the same node in
+/// the same time slot, and come from different lanes. Coyote does not order two kinds of inputs:
+/// <list type="bullet">
+/// <item>Inputs for different nodes, because their order makes no difference (see <see cref="Reordering"/>).</item>
+/// <item>
+/// Races of only routine inputs, which are timers and heartbeats. An idle cluster has thousands of these. Coyote's
+/// scheduler changes priorities only a few times in a run, and would waste those changes on them.
+/// </item>
+/// </list>
+/// </remarks>
 /// <param name="window">The period in which inputs race. Outside it they are delivered in the usual order.</param>
 internal sealed class RacingOrder(Operations operations, RaceWindow window) : IDeliveryOrder
 {
+    // The ids of the current race's remaining inputs, in the order that Coyote has chosen.
     private Queue<long> _scheduled = new();
 
+    /// <summary>Returns the index in <paramref name="due"/> of the input to deliver next.</summary>
     public int Next(IReadOnlyList<DueInput> due, long now, bool shared)
     {
         var mayStartRace = _scheduled.Count == 0 && window.HasBegun(now) && !window.IsOver(now);
@@ -20,11 +31,13 @@ internal sealed class RacingOrder(Operations operations, RaceWindow window) : ID
             _scheduled = operations.ScheduleInputs([.. due.TakeWhile(input => input.Node == due[0].Node)]);
         }
 
-        // Skip inputs that are no longer due, because a fault between two inputs may have removed the second.
+        // Deliver the next input of the race. Skip one that is no longer due, because a fault may have removed it.
         while (_scheduled.TryDequeue(out var id))
             for (var i = 0; i < due.Count; i++)
                 if (due[i].Id == id)
                     return i;
+
+        // No race is in progress, so keep the default order.
         return 0;
     }
 

@@ -3,9 +3,11 @@ using Ocf.Scenarios;
 namespace Ocf.Sim.Coyote;
 
 /// <summary>
-/// Lets Coyote make the choices of a <see cref="FaultBudget"/>, and derives all others from the seed. Both are recorded
-/// in the usual way, so a trace replays without Coyote.
+/// The source of choices for a simulated run that Coyote, a systematic concurrency tester, explores. Coyote decides
+/// when a <see cref="FaultBudget"/> makes a move, such as injecting a fault, and which move. All other choices come
+/// from the seed. Both kinds of choice are recorded in the run's trace, so the trace replays without Coyote.
 /// </summary>
+/// <remarks>A stream is a numbered sequence of choices that one part of the simulator opens for one purpose.</remarks>
 internal sealed class ScheduledChoices(IChoices seeded, Operations operations, RaceWindow window) : IChoices
 {
     // The streams that decide whether the budget makes a move now, and those that decide which move it makes.
@@ -22,11 +24,13 @@ internal sealed class ScheduledChoices(IChoices seeded, Operations operations, R
 
     public long Choose(int stream, long count)
     {
-        if (!_momentStreams.Contains(stream) && !_moveStreams.Contains(stream)) return seeded.Choose(stream, count);
-        window.OnChoice();
+        var isCoyoteChoice = _momentStreams.Contains(stream) || _moveStreams.Contains(stream);
+        if (!isCoyoteChoice) return seeded.Choose(stream, count);
+        window.OnChoice(); // Counts the choices that Coyote makes.
         if (_moveStreams.Contains(stream)) return operations.Pick((int)count);
 
-        // In a moment stream, the highest choice means that a move follows.
+        // This is a timing stream, in which the highest choice means "make a move now". Coyote lets the move race with
+        // the simulation, and the move is made now if Coyote schedules it first.
         return operations.MoveComesFirst() ? count - 1 : 0;
     }
 }

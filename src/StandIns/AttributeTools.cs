@@ -11,16 +11,16 @@ namespace Ocf.StandIns;
 /// </summary>
 /// <remarks>
 /// An <see cref="AttributeName"/> has a scope, an owner (a node, or a set of cluster options) and a name. A transient
-/// attribute has Pacemaker's lifetime "reboot", and a permanent one "forever". In this class, a variable named
-/// <c>view</c> is the node's answer to a read: the nodes, and the attributes that have the requested name.
+/// attribute has Pacemaker's lifetime "reboot", and a permanent one "forever". A call first reads a listing from the
+/// node, which has the cluster's nodes and the attributes with the requested name. It then prints or writes a value.
 /// </remarks>
 internal sealed class AttributeTools(
     ToolCall call, ICibStore store, AgentCaller caller, TextWriter output, CancellationToken cancellation)
 {
     /// <summary>
-    /// The name prefixes of Pacemaker's cluster properties that may be missing from the CIB that Ocf generates. An
-    /// agent may write options of its own, but a write of a cluster property is rejected: it would be stored like such
-    /// an option, and not change how the cluster behaves.
+    /// The name prefixes of Pacemaker's cluster properties that may be missing from the CIB that Ocf generates. They
+    /// serve to reject an agent's write of such a property. Ocf would only store the value, like an option of the
+    /// agent's own, and the cluster would not behave differently.
     /// </summary>
     private static readonly string[] UnlistedPropertyPrefixes =
     [
@@ -63,8 +63,8 @@ internal sealed class AttributeTools(
         // need not wait until this node has received the current attributes.
         var isTransientWrite = IsWrite && scope == AttributeName.Transient;
         var view = await store.ReadAttributesAsync(isTransientWrite ? "" : key);
-        // Below this protocol level, promotion scores are always transient. Level zero means that the node is in no
-        // membership view, so that the level is unknown.
+        // Below protocol level PromotionBans, promotion scores are always transient. Level zero means that the node is
+        // in no view, so that the level is unknown.
         var lacksPermanentScores = view.Level is > 0 and < FeatureLevel.PromotionBans;
         if (IsPromotion && lacksPermanentScores) scope = AttributeName.Transient;
         var owner = scope == CibAttributes.OptionsScope ? ChooseOptionSet(view) : view.ResolveNode(call["node"]).Name;

@@ -123,6 +123,7 @@ internal static class CibStatus
     private static XElement BuildNodeState(
         NodeSummary node, ClusterStatus status, IReadOnlyList<ListedAttribute> attributes)
     {
+        // "expected" is the state in which Pacemaker expects the node to be.
         // DRBD resumes writing when its peer is expected down, so report "down" only for a node that is known off.
         var expected = node.Condition == NodeCondition.Offline && status.Details.View is not null ? "down" : "member";
         var state = CibXml.Create(
@@ -146,8 +147,8 @@ internal static class CibStatus
 
     /// <summary>
     /// Builds the operation history of one instance, or returns null if the instance is not active. The history
-    /// includes pending actions, because the agent podman-etcd deletes the claim of a peer for which it finds no
-    /// pending start.
+    /// includes pending actions, because agents rely on them: podman-etcd deletes a peer's claim if it finds no pending
+    /// start for that peer.
     /// </summary>
     private static XElement? BuildHistory(ResourceSummary resource, ResourceState state)
     {
@@ -157,6 +158,8 @@ internal static class CibStatus
         var agent = resource.Agent.Split(':');
         var history = CibXml.Create("lrm_resource", "id", resource.Id, "class", agent[0], "type", agent[^1]);
         if (agent.Length == 3) history.SetAttributeValue("provider", agent[1]);
+
+        // Add the finished operation that has led to the state, and then the one in progress, if any.
         var lastOperation = state is ResourceState.Promoted or ResourceState.Demoting ? "promote" : "start";
         var exitCode = state is ResourceState.Failed or ResourceState.StopFailed ? 1 : 0;
         if (state != ResourceState.Starting) AddOperation("last", lastOperation, call: 1, exitCode, status: 0);

@@ -34,6 +34,7 @@ internal sealed class CibTool(ToolCall call, ICibStore store, Terminal terminal)
         var found = SelectElements(new XDocument(await store.ReadAsync()));
         if (found.Count == 0)
         {
+            // The CIB that was read may lack parts. Report that, if so, rather than a wrong "no match".
             store.RequireComplete();
             throw new CommandFailure(ExitCode.NoSuchObject, "nothing in the CIB matches");
         }

@@ -22,8 +22,10 @@ internal static partial class DlmSettings
     {
         if (DisablingArgument().Match(arguments) is { Success: true } found)
             return $"'args' has '{found.Value}', {MustWaitAdvice}";
+
         if (DeviceArgument().Match(arguments) is { Success: true } device)
             return $"'args' has '{device.Value}', {OnlyOcfFencesAdvice}";
+
         foreach (var (index, line) in fileLines.Select(each => each.Trim()).Index())
         {
             if (DisablingLine().IsMatch(line)) return $"{Path}:{index + 1} has '{line}', {MustWaitAdvice}";
@@ -35,8 +37,8 @@ internal static partial class DlmSettings
     }
 
     /// <summary>
-    /// Matches an argument that turns a required option off. Also matches "--", after which the daemon would ignore the
-    /// options that Ocf appends.
+    /// Matches an argument that turns a required option off, such as <c>--enable_fencing=0</c> or its short form
+    /// <c>-f 0</c>. Also matches "--", after which the daemon would ignore the options that Ocf appends.
     /// </summary>
     [GeneratedRegex($@"(?<!\S)((-f|--({RequiredOptions}))[\s=]*0+(?!\d)|--(?!\S))")]
     private static partial Regex DisablingArgument();
@@ -49,7 +51,8 @@ internal static partial class DlmSettings
     private static partial Regex DeviceArgument();
 
     /// <summary>
-    /// Matches a line that turns a required option off. The daemon reads any word, even "yes", as zero.
+    /// Matches a line that sets a required option to anything but a positive number, which turns the option off. The
+    /// daemon reads any word, even "yes", as zero.
     /// </summary>
     [GeneratedRegex($@"^({RequiredOptions})\b(?!\s*=\s*0*[1-9])")]
     private static partial Regex DisablingLine();

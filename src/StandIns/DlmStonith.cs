@@ -14,7 +14,8 @@ internal sealed class DlmStonith(Cluster cluster, TextWriter error, Func<string,
     public async Task<int> RunAsync(IReadOnlyList<string> arguments, TextReader input)
     {
         if (arguments is [DlmLaunch.CheckArgument]) return await CheckSettingsAsync();
-        // The daemon passes no arguments, and writes the node's id to standard input.
+        // dlm_controld passes no arguments, and writes the lost node's id to standard input. An environment variable
+        // holds what is known about the nodes, such as their incarnations.
         var peer =
             arguments.Count == 0 ? DlmPeer.Find(getVariable(DlmPeer.EnvironmentVariable), ReadNodeId(input)) : null;
         if (peer is null)
@@ -23,17 +24,23 @@ internal sealed class DlmStonith(Cluster cluster, TextWriter error, Func<string,
 
         var request = new AskDlmRecovery(peer.NodeNumber, peer.Incarnation);
         var response = await RequestRecoveryAsync(request);
-        // The node's incarnation at the first answer; zero if it was not a member.
+        // Member is the lost node's current incarnation if it is a member of the cluster, and otherwise zero.
         var initialIncarnation = response.Member;
         while (!response.MayRecover)
         {
             await Task.Delay(AskDlmRecovery.Interval);
             if (response.Refusal != "") throw new CommandFailure(ExitCode.Unsatisfied, response.Refusal);
-            // The node may have rebooted. Fail, so that the daemon waits post_join_delay for it and then asks again.
-            if (response.Member != 0 && response.Member != initialIncarnation)
+
+            // The node has joined with another incarnation, so it may have rebooted. Fail, so that dlm_controld waits
+            // post_join_delay for it and then runs this helper again.
+            var hasRejoined = response.Member != 0 && response.Member != initialIncarnation;
+            if (hasRejoined)
                 throw new CommandFailure(ExitCode.Unsatisfied, $"node {peer.Id} has joined before it was fenced");
-            // Ask for that incarnation to be fenced, unless the peer wins the tie after a split. Zero means no fencing.
-            response = await RequestRecoveryAsync(request with { Fence = peer.Wins ? 0 : initialIncarnation });
+
+            // After a split, each side wants the other fenced, and the node with the lower id wins. If that is the
+            // peer, ask for no fencing (zero). Otherwise ask for its incarnation to be fenced.
+            var incarnationToFence = peer.Wins ? 0 : initialIncarnation;
+            response = await RequestRecoveryAsync(request with { Fence = incarnationToFence });
         }
 
         return ExitCode.Success;
@@ -55,6 +62,7 @@ internal sealed class DlmStonith(Cluster cluster, TextWriter error, Func<string,
     private async Task<int> CheckSettingsAsync()
     {
         var file = File.Exists(DlmSettings.Path) ? await File.ReadAllLinesAsync(DlmSettings.Path) : [];
+        // A request that names no node only asks whether the DLM may run in this cluster.
         var problem = DlmSettings.FindProblem(getVariable("OCF_RESKEY_args") ?? "", file)
             ?? (await RequestRecoveryAsync(new AskDlmRecovery())).Refusal;
         if (problem == "") return AgentVerdict.Success;

@@ -31,10 +31,12 @@ internal sealed class LiveCib(string? socket, ReadPolicy readPolicy, Cancellatio
 
     public Cluster Cluster => field ??= new Cluster(socket);
 
+    /// <summary>Whether the node has marked its last list of attributes as possibly incomplete.</summary>
     public bool MayLackAttributes { get; private set; }
 
     public Task<AttributesListed> ReadAttributesAsync(string name) => ListAttributesAsync(name);
 
+    /// <summary>Sets a node attribute. <paramref name="view"/> only supplies the name of the local node.</summary>
     public async Task SetAsync(AttributesListed view, AttributeName name, string? value, TimeSpan delay = default)
     {
         if (!name.IsValid || Math.Max(ByteCount(name.Name), ByteCount(name.Owner)) > AttributeName.MaxPartLength)
@@ -78,6 +80,7 @@ internal sealed class LiveCib(string? socket, ReadPolicy readPolicy, Cancellatio
 
     public async Task EditConstraintsAsync(Action<XElement> edit)
     {
+        // The empty name lists no attributes. Only the node's quorum and protocol level are needed here.
         var view = await ListAttributesAsync(name: "");
         if (!view.IsQuorate) throw new CommandFailure(ExitCode.Unsatisfied, "this node has no quorum");
         if (view.Level < FeatureLevel.PromotionBans)

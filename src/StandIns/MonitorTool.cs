@@ -136,6 +136,8 @@ internal static class MonitorTool
                 yield return new(
                     location.Get("id"), resource, location.Get("node"), Score.Parse(score) ?? 0,
                     IsPromotedOnly: location.Get("role") is "Promoted" or "Master");
+
+            // BanConstraint recognizes the rule that DRBD's handler writes.
             if (BanConstraint.Read(location, cib) is not { } ban) continue;
             foreach (var node in CibStatus.ReadNodes(cib).Where(each => ban.BansNode(each.Name)))
                 yield return new(

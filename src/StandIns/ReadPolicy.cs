@@ -5,9 +5,10 @@ using Ocf.Real;
 namespace Ocf.StandIns;
 
 /// <summary>
-/// Decides how long a read waits for the node to have the current attributes. Agents act on what they read: a RabbitMQ
-/// that finds no peer wipes its data, and a Redis that finds no primary lowers that node's score. Most agents treat a
-/// failed query as an empty answer, so a read waits for as long as its action can afford.
+/// Decides how long a resource agent's query of node attributes waits for the node to have the current values. Agents
+/// act on what they read: a RabbitMQ that finds no peer wipes its data, and a Redis that finds no primary lowers that
+/// node's score. Most agents treat a failed query as an empty answer, so a read waits for as long as its action can
+/// afford.
 /// </summary>
 /// <param name="isUnlimited">
 /// Whether a read ignores the deadline while a quorate node is catching up. Only the action's timeout ends it then.

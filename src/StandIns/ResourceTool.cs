@@ -61,6 +61,7 @@ internal sealed class ResourceTool(ToolCall call, ICibStore store, AgentCaller c
     /// <summary>Reports the resource as failed. Only the local node is supported.</summary>
     private async Task FailAsync(CancellationToken cancellation)
     {
+        // The empty name reads only the list of nodes and the name of the local node.
         var view = await store.ReadAttributesAsync("");
         if (view.ResolveNode(call["node"]).Name != view.Node) throw new UnsupportedCall($"{call} for another node");
         await RequireKnownResourceAsync();

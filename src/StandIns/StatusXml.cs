@@ -9,8 +9,8 @@ namespace Ocf.StandIns;
 
 /// <summary>
 /// Writes the status in the format of <c>crm_mon --output-as=xml</c>, so that Pacemaker's schema and existing consumers
-/// accept it. The schema has no place for the health and warnings, which become XML comments, nor for the components'
-/// own reports.
+/// accept it. The schema has no element for Ocf's health verdict and warnings, so they become XML comments. The reports
+/// of individual components are left out.
 /// </summary>
 /// <remarks>
 /// A <see cref="ResourceRow"/> is an active instance, or a resource that is active nowhere, whose <c>Node</c> is then

@@ -1,7 +1,8 @@
 namespace Ocf.StandIns;
 
 /// <summary>
-/// Parses the command line of one of Pacemaker's tools, and gives the stand-ins its options by their long names.
+/// Parses the command line of one of Pacemaker's tools, such as <c>crm_attribute</c>. Ocf's replacements for those
+/// tools, the stand-ins, then look up each option by its long name.
 /// </summary>
 internal sealed class ToolCall
 {
@@ -42,8 +43,8 @@ internal sealed class ToolCall
     public string? OptionWithoutValue { get; private set; }
 
     /// <summary>
-    /// Describes the call if its options are all known, but their combination is unsupported. Null otherwise. The first
-    /// matching case decides, and <c>ToString()</c> describes the call by listing its options.
+    /// The text for an <see cref="UnsupportedCall"/> if the options are all known, but the stand-in does not support
+    /// their combination. Null if the call is supported. <c>ToString()</c> lists the tool and its options.
     /// </summary>
     public string? UnsupportedForm => Tool switch
     {

@@ -43,7 +43,10 @@ internal static class JitProfile
         if (parsed.CommandResult.Command.Name is "bench" or "matrix") return true;
         if (GetExplicitOption<double?>(parsed, "--minutes") is { } minutes) return minutes >= LongMinutes;
         if (GetExplicitOption<bool>(parsed, "--exhaustive")) return true;
-        if (!parsed.CommandResult.Command.Options.Any(each => each.Name is "--seeds" or "--runs")) return false;
+        var runsManySeeds = parsed.CommandResult.Command.Options.Any(each => each.Name is "--seeds" or "--runs");
+        if (!runsManySeeds) return false;
+
+        // Estimate the number of runs: this machine's share (shard) of the seeds, for each scenario file.
         var seedSet = GetExplicitOption<SeedSet>(parsed, "--seeds") ?? GetExplicitOption<SeedSet>(parsed, "--seed");
         var seeds = seedSet?.Count ?? (ulong)(GetExplicitOption<int?>(parsed, "--runs") ?? DefaultSeeds);
         var shard = GetExplicitOption<Shard>(parsed, "--shard") ?? Shard.Whole;

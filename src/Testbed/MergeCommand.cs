@@ -4,8 +4,9 @@ using Ocf.Cli;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// <c>ocf sim merge</c>: puts the results of all shards of a campaign together. The report is the one that a single
-/// machine would have made: same hash, same counts, same failures.
+/// <c>ocf sim merge</c>: combines the results of a "campaign", a search over many simulated runs that was split into
+/// "shards" for several machines. The report is the one that a single machine would have made: same hash, same counts,
+/// same failures.
 /// </summary>
 internal static class MergeCommand
 {
@@ -68,6 +69,8 @@ internal static class MergeCommand
         foreach (var path in paths)
         {
             var part = read(path);
+
+            // Compare each shard with one that was read before. The first one is compared with itself.
             var first = shards.Values.FirstOrDefault(part);
             var shard = shardOf(part);
             if (shard.Count != shardOf(first).Count)

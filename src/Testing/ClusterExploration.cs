@@ -18,6 +18,7 @@ internal sealed class ClusterExploration(Scenario scenario, ISearchStrategy sear
 
     public ExplorationResult Run()
     {
+        // Stays true if, for every seed, the search has tried every alternative within its bounds.
         var isExhausted = true;
         foreach (var seed in scenario.Seeds.All())
         {

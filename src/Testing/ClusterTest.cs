@@ -11,18 +11,23 @@ namespace Ocf.Testing;
 public sealed class ClusterTest
 {
     private readonly Testbed _testbed;
+
+    // What the tested applications add to scenarios; null in a test of components.
     private readonly TestbedSlice? _applicationSlice;
 
     /// <summary>Creates a test whose nodes run the given components.</summary>
     /// <param name="components">
-    /// Components that every node of every scenario runs in addition to Ocf's own. Each also brings its extensions for
-    /// scenarios.
+    /// Components that every node of every scenario runs in addition to Ocf's own. Each has a slice: the verbs,
+    /// invariants and other extensions that it adds to scenarios.
     /// </param>
     /// <exception cref="ArgumentException">One of their names is already in use.</exception>
     public ClusterTest(params IReadOnlyList<ITestbedPlugin> components) => _testbed = StandardTestbed.Testbed.With(
         [.. components.Select(component => component.Slice with { Component = component.Kind })]);
 
-    /// <summary>Creates a test for applications. Their runs share one process, so they execute one at a time.</summary>
+    /// <summary>
+    /// Creates a test for applications (clients of Ocf) instead of components. Their runs share one process, so they
+    /// execute one at a time.
+    /// </summary>
     internal ClusterTest(TestbedSlice programs)
     {
         _testbed = StandardTestbed.Testbed.With(programs);
@@ -37,7 +42,10 @@ public sealed class ClusterTest
     /// </summary>
     public string FailureFolder { get; init; } = Path.Combine(AppContext.BaseDirectory, "failures");
 
-    /// <summary>How <see cref="Explore"/> searches: by default 100 runs of each seed, by Coyote's portfolio.</summary>
+    /// <summary>
+    /// How <see cref="Explore"/> searches with Coyote, Microsoft's tool for concurrency testing. By default it makes
+    /// 100 runs of each seed, with Coyote's standard mix of search strategies (its portfolio).
+    /// </summary>
     public CoyoteSearch Search { get; init; } = new(Reordering.DefaultSlot);
 
     /// <summary>Runs a scenario with all its seeds, on all processors.</summary>
@@ -57,7 +65,8 @@ public sealed class ClusterTest
 
     /// <summary>
     /// Lets Coyote explore each seed of a scenario: the order of racing inputs, and the faults of a
-    /// <c>fault-budget</c>. Claims and invariants are checked as in <see cref="Run(string)"/>, but limits are not.
+    /// <c>fault-budget</c> step. Claims and invariants are checked as in <see cref="Run(string)"/>, but the scenario's
+    /// <c>limits</c> on metrics are not.
     /// </summary>
     /// <exception cref="ScenarioException">The scenario cannot be read.</exception>
     /// <exception cref="ClusterTestException">
@@ -105,7 +114,8 @@ public sealed class ClusterTest
             take: run =>
             {
                 OnRun?.Invoke(scenario, run);
-                hasFailed |= run.Bug != "" || run.Verdict == Verdict.Failed;
+                var hasInternalError = run.Bug != "";
+                hasFailed |= hasInternalError || run.Verdict == Verdict.Failed;
             });
         if (sweep.Verdict != Verdict.Held) throw FailureText.CreateException(scenario, sweep, FailureFolder);
     }

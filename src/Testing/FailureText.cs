@@ -22,8 +22,9 @@ internal static class FailureText
     private static readonly TimeSpan ShrinkTimeout = TimeSpan.FromMinutes(10);
 
     /// <summary>
-    /// Builds the exception for a sweep that did not hold. If a run has failed, it describes the smallest scenario that
-    /// still fails. Otherwise it lists the claims that never came true, the exceeded limits, and the undecided claims.
+    /// Builds the exception for a failed sweep, which is the runs of a scenario with many seeds. If a run has failed,
+    /// the exception describes the smallest scenario that still fails, which "shrinking" finds. Otherwise it lists the
+    /// claims that never came true, the exceeded limits, and the undecided claims.
     /// </summary>
     public static ClusterTestException CreateException(Scenario scenario, SweepResult sweep, string folder)
     {
@@ -104,9 +105,11 @@ internal static class FailureText
     public static IEnumerable<string> DescribeCauses(Failure failure, Scenario scenario, RunResult run)
     {
         var explanation = Explanation.Of(scenario, run, failure.Id, failure.Kind, failure.At, failure.Explanation);
-        // The causes within an application are not recorded, so its chain would only repeat the timeline.
+        // Omit the chain of causes for an invariant of a user's application, which is a slice of the testbed that has
+        // Programs. The causes within an application are not recorded, so the chain would only repeat the timeline.
         var isApplicationInvariant = scenario.Testbed.Slices.Any(
             slice => slice.Programs is not null && slice.Promises.Any(promise => promise.Id == failure.Id));
+        // The chain's first line is the failure itself.
         foreach (var line in isApplicationInvariant ? [] : explanation.Chain.Skip(1))
         {
             var node = line.Node is { } nodeId ? scenario.Cluster.NameOf(nodeId) : "";

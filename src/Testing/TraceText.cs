@@ -11,6 +11,7 @@ internal static class TraceText
 {
     public static ClusterTestException CreateException(Scenario scenario, RunTrace trace, string path)
     {
+        // Run the scenario again with the trace's seed, this time recording the events for the timeline.
         var run = ScenarioRunner.Run(scenario, trace.Seed, trace.Options with { Record = true });
         var lines = Failure.FirstOf(run) is { } failure
             ? FailureText.DescribeCauses(failure, scenario.For(trace.Seed), run)

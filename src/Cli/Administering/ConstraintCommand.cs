@@ -50,7 +50,10 @@ internal static class ConstraintCommand
         }).With(new MayExistOption());
     }
 
-    /// <summary>Wraps an edit for <see cref="EditCommand"/>, which has no particular resource to wait for.</summary>
+    /// <summary>
+    /// Wraps an edit for <see cref="EditCommand"/>. The subject is the resource that the command waits for, and a
+    /// change to a constraint has none.
+    /// </summary>
     private static ValueTask<(FileEdit Edit, string? Subject)> WithoutSubject(FileEdit edit) => new((edit, null));
 
     /// <summary>Splits the arguments at spaces, because a constraint may also be one argument in quotes.</summary>

@@ -60,6 +60,7 @@ internal sealed class CreateResourceCommand(Argument<string[]> settings, Termina
 
         if (parsed.GetValue<bool>("--dry-run")) terminal.MayPrompt = false;
         if (!isUnchecked) await ConfirmServiceAsync(bench, id, agent);
+        // The edit is expressed as the words of a 'pcs resource create' command.
         if (parsed.GetValue(_disabled)) words = [.. words, "--disabled"];
         if (parsed.GetValue(_group) is { } group) words = [.. words, "--group", group];
         words = ["create", id, agent, .. words, .. _position.ToArguments(parsed)];

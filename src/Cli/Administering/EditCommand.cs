@@ -40,13 +40,15 @@ internal static class EditCommand
                     IsDryRun = parsed.GetValue(dryRun),
                     SkipsAgents = skipsAgents is not null && parsed.GetValue(skipsAgents),
                 });
-                // The earlier status shows which failures are not due to this edit, and resolves a name like db-clone.
+                // Read the status before the edit, so that older failures are not blamed on the edit. The status also
+                // resolves a clone's name in Pacemaker's style, such as db-clone.
                 var statusBefore = subject is null || parsed.GetValue(dryRun) ? null : await cluster.StatusAsync();
                 if (subject is not null) subject = statusBefore?.ResolveCloneName(subject) ?? subject;
                 // The change is null after a dry run.
                 var change = await applier.EditAsync(file => ApplyAndPrintNotes(fileEdit, file, terminal));
                 if (change is null || parsed.GetValue(noWait)) return;
                 if (finish is not null) await finish(cluster);
+                // Null if all is as requested; otherwise a reason why, for example, the resource does not run.
                 var shortfall = await change.AwaitCarriedOutAsync(subject, statusBefore);
                 terminal.Output.WriteLine(shortfall is null ? "done" : $"done, but {shortfall}");
             }));
@@ -66,8 +68,12 @@ internal static class EditCommand
     {
         var text = Encoding.UTF8.GetString(file);
         if (fileEdit.Change(text, out var fault) is { } changed)
-            return Encoding.UTF8
-                .GetBytes(fileEdit is SetProperties ? CommandedModes.MarkChangedModes(text, changed) : changed);
+        {
+            // If a command changes a mode such as maintenance-mode, a marker comment in the file records that.
+            if (fileEdit is SetProperties) changed = CommandedModes.MarkChangedModes(text, changed);
+            return Encoding.UTF8.GetBytes(changed);
+        }
+
         var code = fault?.Kind switch
         {
             EditFaultKind.Unknown => ExitCode.NoSuchObject,

@@ -38,6 +38,7 @@ internal static class PcsResourceCommand
         };
     }
 
+    /// <summary>Creates a command that passes its words, in pcs syntax, to an edit of the cluster file.</summary>
     /// <param name="phrase">The words of the command in pcs, such as "group add". The last is the name here.</param>
     /// <param name="subject">The name of the first argument, which identifies a resource or group.</param>
     /// <param name="rest">The name and description of the remaining arguments.</param>
@@ -52,17 +53,18 @@ internal static class PcsResourceCommand
         };
         id.CompleteResources();
         var verbs = phrase.Split(' ');
-        var name = ""; // Set by Read, which runs before the warning.
+        var name = ""; // The id from the command line. Read sets it before 'finish' runs.
         Func<RunningCluster, Task>? finish = null;
         if (phrase == "promotable") finish = cluster => WarnIfNotPromotedAsync(cluster, name, terminal);
         return EditCommand.Create(verbs[^1], description, [id, words], terminal, Read, finish: finish);
 
+        // Returns the edit, and the resource or group for which the command then waits; null for none.
         ValueTask<(FileEdit Edit, string? Subject)> Read(ParseResult parsed)
         {
             name = parsed.GetRequiredValue(id);
             FileEdit edit = new PcsResourceEdit(
                 [.. verbs, name, .. parsed.GetValue(words) ?? [], .. position?.ToArguments(parsed) ?? []]);
-            // Do not wait for the group, because it disappears with its last member.
+            // "group remove" waits for nothing, because the group disappears with its last member.
             return new((edit, phrase == "group remove" ? null : name));
         }
     }

@@ -21,6 +21,7 @@ internal static class PropertyCommand
                     terminal.Output.WriteLine($"{name}={value}{(isSet ? "" : " (default)")}\n    {meaning}");
             }),
             EditCommand.Create("set", "Set options of the cluster", [words], terminal, parsed =>
+                // The result is the edit, and the resource that it concerns: none for a cluster-wide option.
                 new((new SetProperties(parsed.GetValue(words) ?? []), null))),
         };
     }

@@ -35,7 +35,8 @@ internal static class ResourceTextCommands
     {
         var id = new Argument<string>("RESOURCE") { Description = "Its id, or that of its group" };
         id.CompleteResources();
-        // The wrapper below runs the editor and sets these variables, before the inner command reads them.
+        // The command runs in two parts. The outer action (WrapAction) runs the editor and sets these three variables.
+        // It then calls apply, which runs the inner command, and that builds its ReplaceResource from the variables.
         var original = "";
         var edited = "";
         var path = "";

@@ -31,6 +31,7 @@ internal static class AgentArguments
         var agent = AgentName.TryParse(name);
         if (agent is null && !name.Contains(':'))
         {
+            // The name is a short one, such as IPaddr2, so look for an installed agent of that type.
             var matches = bench.Installed().Where(each => each.Type == name).ToArray();
             if (matches.Length > 1)
                 throw new CommandFailure(
@@ -45,6 +46,8 @@ internal static class AgentArguments
         }
 
         if (agent is not null && bench.WhyNotRunnable(agent) is null) return await bench.DescribeAsync(agent, timeout);
+
+        // The agent is unknown, or cannot run here. Report why, and suggest a similar name.
         var suggestion = agent is null
             ? Spelling.Nearest(name, bench.Installed().Select(each => each.Type))
             : Spelling.Nearest(name, bench.Installed().Select(each => each.ToString()));

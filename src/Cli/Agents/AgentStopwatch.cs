@@ -22,6 +22,7 @@ internal sealed class AgentStopwatch(
     /// </summary>
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
+    /// <summary>How long after a start the monitor may take to find the resource.</summary>
     private static readonly TimeSpan SettleTimeout = TimeSpan.FromSeconds(5);
 
     public ActionTimes Start { get; } = new("start");
@@ -132,8 +133,14 @@ internal sealed class ActionTimes(string action)
     public TimeSpan P99 => Percentile(99);
 
     /// <summary>A normal distribution with the measured median and 99th percentile.</summary>
-    public SpanDistribution Distribution => new(
-        DistributionKind.Normal, Round(Median), Round((P99 - Median) * 100 / DeviationsToTail));
+    public SpanDistribution Distribution
+    {
+        get
+        {
+            var standardDeviation = (P99 - Median) * 100 / DeviationsToTail;
+            return new(DistributionKind.Normal, Round(Median), Round(standardDeviation));
+        }
+    }
 
     /// <summary>Returns the share of all runs of these actions that failed.</summary>
     public static Probability FailureRate(ActionTimes[] actions)

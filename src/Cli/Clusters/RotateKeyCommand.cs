@@ -37,7 +37,8 @@ internal static class RotateKeyCommand
         var file = ConfigurationApplier.Read((await cluster.ReadAsync()).File, "the running configuration");
         // A cluster file names a previous key only while a rotation is unfinished, in which case this resumes it.
         var oldKey = file.FormerKeyFile == "" ? file.KeyFile : file.FormerKeyFile;
-        if (oldKey != file.KeyFile && !isDryRun)
+        var isResuming = oldKey != file.KeyFile;
+        if (isResuming && !isDryRun)
             terminal.Output.WriteLine($"going on with the rotation from {oldKey} to {file.KeyFile}");
         var goal = new ProcedureGoal(ProcedureKind.RotateKey, OldKey: oldKey, NewKey: newKey ?? "");
         var decision = await new ProcedureClient(cluster, goal, isForced).RunAsync(isDryRun);
@@ -50,15 +51,19 @@ internal static class RotateKeyCommand
             return;
         }
 
+        // Read the configuration again, because it now names the new key.
         var key = ConfigurationApplier.Read((await cluster.ReadAsync()).File, "the running configuration").KeyFile;
         terminal.Output.WriteLine($"done: the key of {nodes} is {key}");
     }
 
+    /// <summary>Prints the steps of the rotation. <paramref name="newKey"/> is null if a key is to be generated.</summary>
     private static void PrintDryRun(ClusterFile file, string? newKey, string nodes, Terminal terminal)
     {
         var steps = new List<string>();
+        // With a previous key, a rotation is unfinished, and only its last step remains.
         var oldKey = file.FormerKeyFile;
-        if (oldKey == "" && newKey != file.KeyFile)
+        var startsNewRotation = oldKey == "" && newKey != file.KeyFile;
+        if (startsNewRotation)
         {
             if (newKey is null) steps.Add($"store a new key on {nodes}");
             oldKey = file.KeyFile;

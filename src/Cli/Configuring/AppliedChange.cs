@@ -11,6 +11,7 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
 
+    /// <summary>Whether the change creates a resource, or changes or deletes one (<c>Outdated</c>).</summary>
     public bool AffectsResources => difference.Outdated.Count + difference.Created.Count > 0;
 
     /// <summary>Runs a command that changes the configuration.</summary>
@@ -54,8 +55,7 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
         var status = await cluster.StatusWithFactsAsync();
         var changed = difference.Outdated.Concat(difference.Created).ToHashSet();
         // The affected resources are the changed ones and the parts of the subject.
-        var affected = status.Resources.Where(each => changed.Contains(each.Id)
-            || (subject is not null && each.IsPartOf(subject) && !HadFailedStopBefore(each, before))).ToList();
+        var affected = status.Resources.Where(IsAffected).ToList();
 
         // An orphan is a resource that is no longer configured. If the change has deleted a resource that still runs,
         // this is the message about it; otherwise it is null.
@@ -63,7 +63,8 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
         var orphanMessage =
             findings.FirstOrDefault(
                 each => each.IsOfKind(Orphan.NotStopped) && changed.Contains(each.Subject))?.Sentence;
-        // The failed stop of any resource, affected or not, may be what keeps that orphan running.
+        // If a deleted resource still runs, the cause may be the failed stop of any resource, even an unaffected one.
+        // So all failed stops are reported then, except in the compatibility mode that accepts an unreached state.
         var reportsEveryFailedStop = orphanMessage is not null && !CompatibilityMode.AcceptsUnreachedState;
         var orphanStopFailures =
             from finding in findings
@@ -89,6 +90,10 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
         return (from each in status.Resources
                 where changed.Contains(each.Id) && each.Obstacle != "" && !each.RunsOn.Any()
                 select $"'{each.Id}' does not run: {each.Obstacle}").FirstOrDefault();
+
+        bool IsAffected(ResourceSummary resource) =>
+            changed.Contains(resource.Id)
+            || (subject is not null && resource.IsPartOf(subject) && !HadFailedStopBefore(resource, before));
     }
 
     /// <summary>Describes each resource that should run, but runs nowhere and has failed on some node.</summary>

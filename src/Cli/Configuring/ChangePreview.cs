@@ -11,10 +11,12 @@ internal static class ChangePreview
 {
     private const string Heading = "with this change";
 
+    /// <summary>Prints the preview for a dry run, and adds the reasons for a refusal to the dry run's report.</summary>
     /// <param name="decision">The cluster's answer to the dry run of the change.</param>
     public static async Task PrintAsync(
         RunningCluster cluster, byte[] file, ChangeDecided decision, ChangeOptions options, Terminal terminal)
     {
+        // Null would mean that the command always changes something, but applying a file may change nothing.
         terminal.DryRun.WouldChange ??= false;
         terminal.DryRun.Refusals.AddRange(RefusalsOf(decision, options));
         if (decision.Outcome != ChangeOutcome.Unchanged)
@@ -22,8 +24,8 @@ internal static class ChangePreview
     }
 
     /// <summary>
-    /// Does a dry run, and asks the user to confirm harmful consequences. Scripts skip this extra check, so that they
-    /// are not slowed; their output still names a loss of quorum or of clients.
+    /// Does a dry run, and asks the user to confirm harmful consequences. Scripts do not call this method, because the
+    /// extra dry run would slow them. The output of the change itself still warns them of a loss of quorum or clients.
     /// </summary>
     public static async Task ConfirmAsync(
         RunningCluster cluster, byte[] file, ulong expectedRevision, ChangeOptions options, Terminal terminal)
@@ -36,6 +38,8 @@ internal static class ChangePreview
             if (decision.Outcome == ChangeOutcome.Unchanged || RefusalsOf(decision, options).Any()) return;
             var consequences = (await GetPreviewAsync(cluster, file, decision)).Consequences;
             Previews.Confirm(Heading, consequences, terminal);
+
+            // A harmful change has prompted the user, whose time to answer must not count against the timeout.
             if (consequences.Any(each => each.IsHarmful)) cluster.RestartTimeout();
         }
         catch (Exception fault) when (fault is OutcomeUnknownException or RequestRefusedException)

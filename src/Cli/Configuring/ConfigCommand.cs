@@ -6,6 +6,11 @@ using Ocf.Client;
 namespace Ocf.Cli;
 
 /// <summary><c>ocf config</c>: changes the configuration of a running cluster (paper 4.7).</summary>
+/// <remarks>
+/// A change is "in force" once the cluster has accepted the new file, and "carried out" once the resources match it.
+/// A "mode" is a temporary setting, such as <c>maintenance-mode</c>, that an operator has set by command. Applying a
+/// file or rolling back must not end such a mode by accident, so the modes are copied into the new file.
+/// </remarks>
 internal static class ConfigCommand
 {
     public static Command Create(Terminal terminal)
@@ -52,6 +57,7 @@ internal static class ConfigCommand
             return ApplyAsync(parsed, cluster, isDryRun, path, running => ReadWithModes(path, running, terminal));
         }
 
+        // buildFile receives the running cluster file, and returns the new one.
         async Task ApplyAsync(
             ParseResult parsed, RunningCluster cluster, bool isDryRun, string name, Func<byte[], byte[]> buildFile)
         {
@@ -62,7 +68,10 @@ internal static class ConfigCommand
         }
     }
 
-    /// <summary>Reads an earlier revision, and returns a function that builds its file from the running one.</summary>
+    /// <summary>
+    /// Reads an earlier revision. Returns a function that receives the running cluster file, and returns the file to
+    /// apply: the earlier revision, but with the current cluster keys and modes.
+    /// </summary>
     private static async Task<Func<byte[], byte[]>> PrepareRollbackAsync(
         RunningCluster cluster, ulong revision, Terminal terminal)
     {
@@ -72,7 +81,8 @@ internal static class ConfigCommand
         var earlier = RevisionHeader.Split(change.File, $"change {revision}").File;
         return running =>
         {
-            // Use the keys of the latest change, because the running file may be an edit that names a retired key.
+            // A rollback must not undo a rotation of the cluster key. Copy the key settings from the latest revision
+            // and not from the running file, which may be an edit that still names a retired key.
             var latest = history.Last().Value?.File ?? running;
             var withCurrentKeys = KeyChanges.KeepKeys(latest, earlier, terminal);
             return KeepModes(running, withCurrentKeys, Scenarios.CommandedModes.PreserveModesInRollback, terminal);
@@ -103,13 +113,14 @@ internal static class ConfigCommand
     }
 
     /// <summary>
-    /// Carries the modes that commands have set over into the new file. The node does this for any client, but doing it
-    /// here too makes the printed difference and steps accurate.
+    /// Returns the new file with the modes of the running file, and prints each mode that this overrides. The node
+    /// would merge the modes anyway, but merging them here makes the printed difference and steps accurate.
     /// </summary>
     private static byte[] KeepModes(
         byte[] running, byte[] file, Func<string, string, string> mergeModes, Terminal terminal)
     {
         var text = Encoding.UTF8.GetString(file);
+        // For compatibility with release 0.3, the new file may overwrite the modes instead.
         var merged = CompatibilityMode.ReplacesCommandedModes
             ? Scenarios.CommandedModes.OverrideModes(Encoding.UTF8.GetString(running), text)
             : mergeModes(Encoding.UTF8.GetString(running), text);
@@ -157,6 +168,7 @@ internal static class ConfigCommand
         {
             if (change is null)
             {
+                // The history's entry could not be read as a cluster file, so the nodes ignore this revision.
                 terminal.Output.WriteLine($"change {number} is no cluster file, so no node follows it");
                 continue;
             }

@@ -40,6 +40,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         var running = await cluster.ReadAsync();
         var newFileWithHeader = buildFile(running.File);
         var (revision, file) = RevisionHeader.Split(newFileWithHeader, name);
+        // The revision to replace is the one in the header. With --force or without a header, it is the running one.
         var expectedRevision = options.IsForced ? running.Revision : revision ?? running.Revision;
         var next = Read(newFileWithHeader, name);
         var submitted = await SendAsync(running, file, next, expectedRevision);
@@ -180,7 +181,9 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
             lines.Add($"~ access: {Describe(current.Access)} -> {Describe(next.Access)}");
         if (lines.Count == 0) lines.Add("no setting differs from what this node runs");
 
+        // Each section is one line, "label: resources", and is left out if it has no resources.
         AddSection("reloads while it runs", [.. submitted.Active.Except(submitted.Stopped)]);
+
         // A renamed resource looks like a deleted one. The map has the new id by the old one.
         var newIdByOldId = RenameDetector.FindRenames(current.Cluster.Resources, next.Cluster.Resources);
         var renamedWithoutRestart =
@@ -205,7 +208,9 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
                    && AgentName.TryParse(each.Next.Agent) is { IsService: true, Provider: "systemd" }
                select each.Next.Id,
         ]);
+        // RestartsFor names the changed settings that take effect only with a restart of every node.
         AddSection("all nodes start again, and clients lose what they hold, for", submitted.Decision.RestartsFor);
+        // The nodes that the change adds.
         AddSection(
             "to be started with this file before the change", [.. next.Cluster.Names.Except(current.Cluster.Names)]);
         foreach (var line in lines) terminal.Output.WriteLine(line);
@@ -225,7 +230,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         /// <summary>The outdated resources that were running, but are unmanaged or in maintenance.</summary>
         public required string[] Unmanaged { get; init; }
 
-        /// <summary>The active resources that have to stop, because they cannot reload their parameters.</summary>
+        /// <summary>The managed, running resources that must stop, as they cannot reload their parameters.</summary>
         public string[] Stopped => [.. Active.Except(Decision.Reloadable)];
     }
 }

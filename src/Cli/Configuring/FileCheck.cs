@@ -50,6 +50,7 @@ internal static class FileCheck
     /// </summary>
     private static string? CheckFile(byte[] bytes, string path, Terminal terminal)
     {
+        // Anything that does not look like a cluster file is treated as a scenario.
         if (!ClusterFileReader.IsMeant(bytes) && TestbedProgram.GetIfInstalled(terminal) is { } testbed)
             return testbed.CheckScenario(bytes, path, terminal);
         var result = ClusterFileReader.Read(bytes, path);
@@ -85,6 +86,7 @@ internal static class FileCheck
             string[] keys = file.FormerKeyFile == "" ? [file.KeyFile] : [file.KeyFile, file.FormerKeyFile];
             if (!OperatingSystem.IsWindows())
                 foreach (var key in keys)
+                    // Load the key only to see whether that throws.
                     _ = ClusterKey.Load(Path.Combine(folder, key), file.Cluster.Name);
         }
         catch (Exception fault) when (fault is ConfigurationFault or IOException or UnauthorizedAccessException)
@@ -99,11 +101,12 @@ internal static class FileCheck
             if (ProgramFile.WhyNotRunnable(alert.Path) is { } why)
                 terminal.Error.WriteLine($"{path}: warning: the agent of the alert {alert.Id}: {why}");
 
-        // A fingerprint of zeros is a placeholder. For the arbiters of tickets, the last digit may be anything.
+        // A fingerprint of zeros is a placeholder.
         if (file.Cluster.Quorum.Device?.Arbiter is { } arbiter && arbiter.Fingerprint.All(digit => digit == '0'))
             terminal.Error.WriteLine(
                 $"{path}: warning: the arbiter's vote is missing while 'fingerprint' is a placeholder; write the one "
                 + $"that 'ocf arbiter status' prints on {arbiter.Host}");
+        // For the arbiters of tickets, a placeholder may end in any digit.
         foreach (var each in file.Cluster.ArbitratedTickets.SelectMany(ticket => ticket.Arbiters).Distinct())
             if (each.Fingerprint.SkipLast(1).All(digit => digit == '0'))
                 terminal.Error.WriteLine(

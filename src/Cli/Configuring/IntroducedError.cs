@@ -26,6 +26,7 @@ internal sealed record IntroducedError(string Text, bool IsRefused)
         var added = errors.ExceptBy(existing, each => (each.Kind, each.Mistake.Problem))
             .Select(each => new IntroducedError(
                 $"{each.Mistake.Problem}; {each.Mistake.ClusterFileRemedy} [{each.Kind}]",
+                // The only certain harm is a resource that uses the address of a node.
                 IsRefused: each.Kind == AddressOfNode.Check.Kind))
             .ToLookup(each => each.IsRefused);
         var refusals = added[true];

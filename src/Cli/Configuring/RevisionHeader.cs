@@ -11,6 +11,7 @@ internal static class RevisionHeader
 {
     private const string Prefix = "# ocf-revision:";
 
+    /// <summary>Returns the file's text with a new header, and without any old header or byte order mark.</summary>
     public static string Add(ulong revision, byte[] file) =>
         $"{Prefix} {revision}\n{Encoding.UTF8.GetString(ExtractHeader(file).File).TrimStart('\uFEFF')}";
 

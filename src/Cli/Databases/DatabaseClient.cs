@@ -125,6 +125,7 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
             terminal.Output
                 .WriteLine($"{label}: {(procedure.IsOpen ? "accepted" : DescribeResult(database, procedure))}");
             terminal.Output.Flush();
+            // Only a restore has a Result.
             if (procedure is { IsOpen: false, Result: not null })
                 await MarkReportedAsync(label, command with { Reported = id });
             return;
@@ -161,21 +162,23 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
     private async Task CancelAsync(string label, DatabaseOrder command, Previewed preview)
     {
         if (preview.Objection != "") throw Refusal(label, preview.Objection);
-        var running = (await ReadDatabaseAsync(command.Resource))?.Procedure is { IsOpen: true } shown ? shown : null;
+        var procedureBefore = (await ReadDatabaseAsync(command.Resource))?.Procedure;
+        var running = procedureBefore is { IsOpen: true } ? procedureBefore : null;
         await BeginAsync(label, command);
         // Wait briefly until the status no longer shows that procedure as open.
         var database = await ReadUntilAsync(
             command.Resource, each => each.Procedure is not { IsOpen: true } current || current.Id != running?.Id,
             ProgressInterval);
         if (running is not null) CheckIsCancelled(label, command.Resource, running, database?.Procedure);
+        // UndoneInPart is the place of the newer version if the undoing of an upgrade has stopped halfway, else null.
         if (running is null && database?.UndoneInPart is null)
         {
             terminal.Output.WriteLine($"{label}: nothing was under way; the notice of the last failure is removed");
             return;
         }
 
-        // If the undoing of an upgrade was cancelled halfway, the resource's parameters name the old version, while the
-        // data is still that of the newer one. So point the resource at the newer version again.
+        // After a partial undo, the resource's parameters name the old version, while the data is still that of the
+        // newer one. So point the resource at the newer version again.
         if (database?.UndoneInPart is { } upgraded) await UpdateServerPlaceAsync(command.Resource, upgraded);
         var hasPrimary = HasPrimary(await ReadUntilAsync(command.Resource, HasPrimary, OutageTimeout));
         terminal.Output.WriteLine(
@@ -236,6 +239,7 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
     /// </summary>
     private async Task<(DatabaseSummary, ProcedureSummary)> AwaitProcedureAsync(string label, string resource, ulong id)
     {
+        // Only a goal with a place changes the resource's parameters, and so only such a goal must wait for the check.
         var current = await FollowAsync(
             label, resource, id, each => each.Goal.Place is null || each.Stage != DatabaseStage.Checking);
         if (current.Procedure.Goal.GetRequiredParameters(current.Procedure.Stage) is { } place)
@@ -295,6 +299,7 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
                     throw Refusal(label, answer.Why + answer.Objection);
                 case StateChanged { Result.Outcome: StateOutcome.Done }:
                     return request.Order.Id;
+                // A conflict matches no case, and so leads to the next attempt.
                 case StateChanged { Result.Outcome: not StateOutcome.Conflict }:
                     throw new CommandFailure(
                         ExitCode.Indeterminate, $"{label}: not known to have begun; see 'ocf status'");

@@ -53,6 +53,7 @@ internal static partial class DatabaseCommand
         };
     }
 
+    /// <summary>Parses the TIME argument of <c>restore</c>: an LSN, a transaction id, a restore point or a time.</summary>
     internal static DatabaseGoal ParseRestoreGoal(string text) => text.Split(':', 2) switch
     {
         ["lsn", var lsn] => DatabaseGoal.RestoreTo(new(RestoreTargetKind.Lsn, ParseLsn(lsn))),
@@ -123,6 +124,10 @@ internal static partial class DatabaseCommand
         return node;
     }
 
+    /// <summary>
+    /// Creates one subcommand. <paramref name="parseGoal"/> returns what the procedure should achieve, or null to cancel
+    /// it, and the node that the operator has named, if any.
+    /// </summary>
     private static Command CreateProcedureCommand(
         string name, string description, Argument[] arguments, Terminal terminal,
         Func<ParseResult, (DatabaseGoal? Goal, string? Node)> parseGoal)
@@ -134,6 +139,7 @@ internal static partial class DatabaseCommand
         var command = new Command(name, description) { database, socket, dryRun };
         foreach (var argument in arguments) command.Add(argument);
         var noWait = new Option<bool>("--no-wait") { Description = "End once the cluster needs this command no more" };
+        // With --no-wait, the command exits as soon as the cluster can finish the procedure without it.
         if (name != "cancel") command.Add(noWait);
         command.SetAction((parsed, stop) =>
         {

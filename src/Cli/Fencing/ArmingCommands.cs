@@ -24,7 +24,8 @@ internal static class ArmingCommands
     private static Command Create(string name, string description, bool disarms, Terminal terminal) =>
         EditCommand.Create(
             name, description, arguments: [], terminal,
-            _ => new((new SetProperties([$"fencing-disarmed={(disarms ? "true" : "")}"]), null)),
+            // An empty value removes the property. The edit concerns no particular resource, hence the null.
+            buildEdit: _ => new((new SetProperties([$"fencing-disarmed={(disarms ? "true" : "")}"]), null)),
             finish: cluster => AwaitAllNodesAsync(cluster, disarms));
 
     /// <summary>

@@ -17,10 +17,14 @@ internal static class ConfirmCommand
             async (parsed, cluster, stop) =>
             {
                 var target = parsed.GetRequiredValue(node);
+                // Name the incarnation, so that the confirmation cannot apply to a later run of the node.
                 var incarnation = await cluster.Fencing.GetIncarnationAsync(target, isOff: true, stop);
                 if (await cluster.GetMembershipAsync(stop) is { IsQuorate: false } membership)
-                    terminal.Error
-                        .WriteLine($"warning: {await DescribeRiskAsync(cluster, membership.Node, target, stop)}");
+                {
+                    var risk = await DescribeRiskAsync(cluster, membership.Node, target, stop);
+                    terminal.Error.WriteLine($"warning: {risk}");
+                }
+
                 if (parsed.GetValue(dryRun))
                 {
                     terminal.Output.WriteLine($"{target}: would count as off, unless it is a member");
@@ -33,14 +37,22 @@ internal static class ConfirmCommand
             }).With(dryRun);
     }
 
+    /// <summary>For a dry run: prints what the cluster would do once the target counts as off.</summary>
     private static async Task PreviewAsync(string target, string? socket, Terminal terminal, CancellationToken stop)
     {
         var status = await LocalNode.StatusAsync(socket, stop);
         var label = $"confirm {target}";
-        if (status.HasMember(status.NormalizeNodeName(target))) terminal.DryRun.Refusals.Add($"{target} is a member");
-        else if (status is { IsQuorate: true, IsComplete: true, IsOfEarlierRelease: false })
-            Previews.Print(
-                label, await new Previews(label, socket, terminal, stop).GetAsync(new PreviewLoss(target)), terminal);
+        if (status.HasMember(status.NormalizeNodeName(target)))
+        {
+            terminal.DryRun.Refusals.Add($"{target} is a member");
+            return;
+        }
+
+        // A preview needs quorum, a report from every member, and a node that is new enough to compute it.
+        var canPreview = status is { IsQuorate: true, IsComplete: true, IsOfEarlierRelease: false };
+        if (!canPreview) return;
+        var preview = await new Previews(label, socket, terminal, stop).GetAsync(new PreviewLoss(target));
+        Previews.Print(label, preview, terminal);
     }
 
     /// <summary>Returns the warning for a confirmation that is given on a node without quorum.</summary>
@@ -49,6 +61,9 @@ internal static class ConfirmCommand
     {
         var running = await cluster.Configuration.GetAsync(stop);
         var file = Scenarios.ClusterFileReader.Read(running.File, fileName: "").Value;
+
+        // In a two-node cluster, the target may have run alone, and so may have newer data than this node. In any other
+        // cluster, the risk is that the operator expects the confirmation to restore quorum, which it does not.
         return file?.Cluster.Quorum.TwoNode == true
             ? $"if {target} has run without {self}, then {self} lacks the configuration changes, commands, "
                 + "attributes, tickets and applications' state of that time, and a replica that it promotes lacks the "

@@ -47,7 +47,7 @@ internal sealed class DeviceEditCommands(Terminal terminal)
     {
         var id = ExistingDeviceArgument();
         var command = EditCommand.Create("delete", "Remove a fence device", [id], terminal, parsed =>
-            new((new DeleteDevice(parsed.GetRequiredValue(id)), null)));
+            new((new DeleteDevice(parsed.GetRequiredValue(id)), Subject: null)));
         command.Aliases.Add("remove");
         return command;
     }
@@ -76,7 +76,8 @@ internal sealed class DeviceEditCommands(Terminal terminal)
             var running = new RunningCluster(parsed.GetValue<string?>("--socket"), LocalNode.Timeout, stop: default);
             var text = edit.Change(Encoding.UTF8.GetString((await running.ReadAsync()).File), out _);
             var read = ClusterFileReader.Read(Encoding.UTF8.GetBytes(text ?? ""), fileName: "");
-            if (read.Value?.Cluster is not { } cluster) return (edit, null); // The change itself reports errors.
+            // If the edited file is invalid, skip the validation. Applying the edit will then report the errors.
+            if (read.Value?.Cluster is not { } cluster) return (edit, Subject: null);
             var device = cluster.Fencing.First(each => each.Id == id);
             var settingFaults = read.Diagnostics.Where(each => each.Code == Codes.DeviceSetting)
                 .Select(each => each.Message).Where(message => message.Contains($"'{id}'"));
@@ -86,10 +87,13 @@ internal sealed class DeviceEditCommands(Terminal terminal)
                 throw new CommandFailure(
                     ExitCode.Usage, $"{string.Join("\nocf: ", faults)}\nocf: nothing was changed; --force overrides");
             foreach (var fault in faults) terminal.Error.WriteLine($"warning: {fault}");
-            return (edit, null);
+            return (edit, Subject: null);
         }).With(_agentFolder);
 
-    /// <summary>Returns why the device is unusable here, or a message for each parameter its agent lacks.</summary>
+    /// <summary>
+    /// Returns why the device is unusable on this machine, or else a message for each configured parameter that the
+    /// agent does not know. If the agent lists no parameters, nothing can be checked.
+    /// </summary>
     private static async Task<IEnumerable<string>> FindAgentProblemsAsync(
         ClusterConfiguration cluster, FencingDevice device, string? folder)
     {

@@ -30,14 +30,18 @@ internal static class DeviceMeasureCommand
             var models = path is not null && File.Exists(path) ? ReadModels(path, terminal) : new DeviceModels();
             using var context = await options.OpenAsync(parsed, terminal);
             var cycle = await PowerCycle.PrepareAsync(context, id, options.Node(parsed), TextWriter.Null);
+            // Ctrl-C does not end the process at once, so that a cycle never leaves the node switched off.
             using var signals = new HeldSignals(terminal, "switching the node on first");
             // A failure of the first cycle ends the command. Later failures are only printed.
             if (await cycle.RunAsync(signals.FirstInterrupt) is { } problem)
                 throw new CommandFailure(ExitCode.Unsatisfied, problem);
+
+            // A node that this command cannot switch back on can be measured only once.
             var cycles = cycle.CanSwitchOn ? parsed.GetValue(times) : 1;
             for (var i = 1; i < cycles && !signals.FirstInterrupt.IsCancellationRequested; i++)
                 if (await cycle.RunAsync(signals.FirstInterrupt) is { } laterProblem)
                     terminal.Error.WriteLine($"ocf: {laterProblem}");
+
             models.Set(context.SelectDevices(id)[0].Agent, PrintTimesAndBuildModel(cycle, terminal));
             if (path is not null) TextFile.Save(path, writer => writer.Write(DeviceModelsWriter.Write(models)));
             return signals.FirstInterrupt.IsCancellationRequested ? ExitCode.Interrupted : ExitCode.Success;
@@ -45,6 +49,7 @@ internal static class DeviceMeasureCommand
         return command.With(options.All);
     }
 
+    /// <summary>Reads the timing models of fence devices.</summary>
     /// <param name="path">The file to read, or null for the built-in models.</param>
     /// <exception cref="CommandFailure">The file cannot be read, or has mistakes.</exception>
     public static DeviceModels ReadModels(string? path, Terminal terminal)

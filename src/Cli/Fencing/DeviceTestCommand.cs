@@ -33,6 +33,11 @@ internal static class DeviceTestCommand
         return command.With(options.All);
     }
 
+    /// <summary>
+    /// Tests the device <paramref name="id"/>, or all devices if it is null. The mode <c>status</c> has the running
+    /// node query each member's power state, <c>reach</c> only connects to each device, <c>dry</c> checks each request
+    /// without switching, and <c>real</c> powers one node off and on.
+    /// </summary>
     private static async Task TestAsync(
         string mode, string? id, DeviceOptions options, ParseResult parsed, Terminal terminal)
     {
@@ -78,7 +83,8 @@ internal static class DeviceTestCommand
         {
             // A result without a device means that no device could be queried.
             if (test.Device == "") throw new CommandFailure(ExitCode.Unsatisfied, test.Problem);
-            // A node of an earlier release queries only the plug of one target, and does not fill in the list.
+            // Asked lists the plugs (a device's names for the nodes) that were queried. A node of an earlier release
+            // leaves that list empty, and queries only the plug of Target.
             var plugs = test.Asked is [] ? test.Target : string.Join(", ", test.Asked.Order(StringComparer.Ordinal));
             var plugNote = plugs == "" ? "" : $" (asked for {plugs})";
             terminal.Output.WriteLine($"{test.Device}: {(test.Problem == "" ? "works" : test.Problem)}{plugNote}");

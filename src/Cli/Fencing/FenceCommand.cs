@@ -81,6 +81,7 @@ internal static class FenceCommand
                 terminal.Error.WriteLine(
                     "warning: this node has no quorum, or has yet to fence the other node of its pair, so it may lack "
                     + "newer entries; 'ocf status' shows a fencing that fails");
+            // ListAsync needs quorum. ListKnownAsync returns what this node knows without it.
             var entries = isQuorate ? state.ListAsync(prefix, stop) : state.ListKnownAsync(prefix, stop);
             foreach (var entry in await entries)
                 FenceHistoryLine.Write(entry.Value, terminal);

@@ -23,13 +23,18 @@ internal static class FenceDryRun
         var preview = await new Previews(label, socket, terminal, stop).GetAsync(new PreviewLoss(target));
         var levelDescriptions = levels.Select(level => string.Join(" and ", level.Devices.Select(device => device.Id)));
         // A node of an earlier release reports no consequences and assumes quorum, so check for a loss of quorum here.
-        if (preview.Consequences is [] && status.HasMember(target) && !KeepsQuorum(cluster, status, target))
+        var hasUnreportedQuorumLoss =
+            preview.Consequences is [] && status.HasMember(target) && !KeepsQuorum(cluster, status, target);
+        if (hasUnreportedQuorumLoss)
             preview = preview with { Steps = [], Consequences = [Consequences.DescribeLostQuorum(cluster)] };
+
+        // Add the fencing as the first step. The command then always changes something, so IsSoAlready is false.
         var previewWithFencing = preview with
         {
             Steps = [new(PreviewStep.Fence, Resource: "", target), .. preview.Steps],
             IsSoAlready = false,
         };
+        // The fencing levels are tried in order, and each level needs all of its devices.
         var fencingLine = $"{label} by {string.Join(", or else by ", levelDescriptions)}";
         Previews.Print(label, previewWithFencing, terminal, [fencingLine, .. preview.Steps.Select(step => $"{step}")]);
     }

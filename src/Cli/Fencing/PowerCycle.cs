@@ -175,15 +175,16 @@ internal sealed class PowerCycle
 
     /// <summary>
     /// Returns whether a step that follows 'off' must be left out for a device. That happens only if its answer to
-    /// 'off' was stateless, which means that its agent has no 'status' action or has rebooted the node itself.
+    /// 'off' was stateless, which means that its agent has no 'status' action or has rebooted the node itself. Such an
+    /// agent is not asked for the status.
     /// </summary>
     private bool ShouldSkip(FencingDevice device, PowerAction step)
     {
         if (step == PowerAction.Off) return false;
         if (_offResults.GetValueOrDefault(device.Id) is not { IsStateless: true } offResult) return false;
         if (step == PowerAction.Status) return true;
-        // The step is 'on', which such an agent may forbid. A fabric device, which cuts storage or network and leaves
-        // the node running, gets it nevertheless.
+        // The step is 'on'. Skip it if the agent forbids it, except for a fabric device, which cuts storage or network
+        // and leaves the node running.
         return offResult.ForbidsOn && !new FenceAgent(device, offResult.Abilities).IsFabric;
     }
 

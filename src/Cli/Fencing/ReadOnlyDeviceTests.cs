@@ -6,7 +6,7 @@ using Ocf.Resources;
 namespace Ocf.Cli;
 
 /// <summary>
-/// The tests of a fence device that switch nothing. Each prints its findings, and returns true if it passed.
+/// The tests of a fence device that power nothing on or off. Each prints its findings, and returns true if it passed.
 /// </summary>
 internal sealed class ReadOnlyDeviceTests(DeviceTestContext context, TextWriter output)
 {
@@ -36,12 +36,14 @@ internal sealed class ReadOnlyDeviceTests(DeviceTestContext context, TextWriter 
             var run = await context.Bench.AskAsync(device, target, PowerAction.Status);
             var isMember = status?.HasMember(name) == true;
             var agent = new FenceAgent(device, run.Abilities);
+            // The action by which the agent would fence the node, or the reason why it must not be run.
             var step = agent.OffStep(context.Bench.SharesLevel(device, target));
             var (hasPassed, finding) = run.Outcome switch
             {
                 _ when step.Refusal is { } refusal => (false, refusal),
                 PowerOutcome.On when run.IsStateless => (true, "the agent answers, but cannot show the state"),
                 PowerOutcome.On => (true, "the plug is on"),
+                // A running member contradicts "off" only if the device cuts its power, and not its storage or network.
                 PowerOutcome.Off when !isMember || device.LeavesPower || run.Abilities.Unfences =>
                     (true, "the plug is off"),
                 PowerOutcome.Off => (false, $"the plug is off, but {name} is a member: correct 'pcmk_host_map'"),

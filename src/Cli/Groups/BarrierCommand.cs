@@ -24,6 +24,7 @@ internal static class BarrierCommand
             "barrier", "Wait until all parties have reached a barrier; one of them prints 'first'", [name, parties],
             [text, timeout, onTimeout, onLoss], async (parsed, cluster, stop) =>
             {
+                // PARTIES is either a count or a list of node names.
                 var isNumber = int.TryParse(parsed.GetRequiredValue(parties), out var count);
                 var waitTimeout = TimeSpan.FromSeconds(parsed.GetValue(timeout));
                 var options = new BarrierOptions
@@ -38,6 +39,7 @@ internal static class BarrierCommand
                 await using var barrier =
                     await cluster.JoinBarrierAsync(parsed.GetRequiredValue(name), options, joinTimeout.Token);
                 var passage = await barrier.EnterAsync(parsed.GetValue(text) ?? "", stop);
+                // IsSerial is true for exactly one party, which can then do the work that must be done only once.
                 terminal.Output.WriteLine(passage.IsSerial ? "first" : "passed");
                 foreach (var party in passage.Parties.Where(party => party.Text != ""))
                     terminal.Output.WriteLine($"{party.Node}: {party.Text}");

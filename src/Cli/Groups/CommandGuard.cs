@@ -7,11 +7,16 @@ using Ocf.Real;
 namespace Ocf.Cli;
 
 /// <summary>
-/// A supervisor process between <c>ocf</c> and a command that runs under a lock, a lead or the like. It adopts the
-/// command's orphans, so it can end the whole process tree without privileges, and it survives if <c>ocf</c> is killed.
-/// It keeps a copy of the connection to the node open, so that the lock passes to the next holder only after the tree
-/// has ended.
+/// A supervisor process between <c>ocf</c> and a command that runs under a lock, a lead or the like. It makes sure that
+/// the lock passes to the next holder only after the command's whole process tree has ended.
 /// </summary>
+/// <remarks>
+/// 1. <c>ocf</c> starts itself again as the guard, and the guard starts the command. The guard keeps a copy of the
+///    connection to the node open, so the lock stays held even if <c>ocf</c> is killed.
+/// 2. The guard adopts the command's orphans, so that it can find and end all of them without privileges.
+/// 3. If the lock is lost or <c>ocf</c> asks for it, the tree gets SIGTERM, and SIGKILL after a grace period.
+/// 4. If the command exits by itself, the guard waits for the background jobs that it has left.
+/// </remarks>
 internal sealed partial class CommandGuard
 {
     /// <summary>The first argument with which <c>ocf</c> starts itself as a guard.</summary>
@@ -63,18 +68,22 @@ internal sealed partial class CommandGuard
         Expire,
 
         /// <summary>
-        /// Acts like <see cref="End"/>, but only if the command has exited and left background jobs, which a shell
-        /// makes ignore Ctrl-C.
+        /// The user has pressed Ctrl-C. Acts like <see cref="End"/>, but only if the command has exited. Its background
+        /// jobs need this, because a shell makes them ignore Ctrl-C.
         /// </summary>
         Interrupt,
     }
 
     /// <summary>The entry point of the guard process: starts the command, and supervises it until it ends.</summary>
     /// <param name="args">
-    /// <see cref="StartArgument"/>, the descriptors of the pipe and of the connection, three times in milliseconds (the
-    /// grace after a loss, the usual grace, and the timeout of leftover jobs or -1 if they run on), and the command.
+    /// In order: <see cref="StartArgument"/>; the descriptor of the pipe; the descriptor of the connection; the grace
+    /// period after the lock is lost; the normal grace period; the timeout for leftover jobs, or -1 to let them run;
+    /// and the command. Times are in milliseconds.
     /// </param>
-    /// <returns>The exit code of the command, unless that would hide a job that was cut short.</returns>
+    /// <returns>
+    /// The exit code of the command. A success becomes <c>Indeterminate</c> if leftover jobs had to be ended after a
+    /// nonzero timeout.
+    /// </returns>
     public static int Run(IReadOnlyList<string> args, Terminal terminal)
     {
         const int setDescriptorFlags = 2, closeOnExec = 1, setName = 15; // F_SETFD, FD_CLOEXEC and PR_SET_NAME.
@@ -95,7 +104,7 @@ internal sealed partial class CommandGuard
         using var signals = new EndSignals(signal => signal is PosixSignal.SIGTERM or PosixSignal.SIGHUP);
         try
         {
-            var session = SessionOf(0);
+            var session = SessionOf(process: 0); // Zero means this process.
             var commandPid = ChildProcess.Start(Launch.ForCommand([.. args.Skip(commandIndex)]));
             // The command stays in the terminal's session. The guard gets its own session and process name, so that
             // 'kill -9 %1' and 'killall -9 ocf' do not hit it.
@@ -104,9 +113,12 @@ internal sealed partial class CommandGuard
             var guard = new CommandGuard(commandPid, lostGraceMs);
             using var stopping = signals.Token.Register(() => guard.EndTree(graceMs));
             var exitCode = guard.AwaitCommand(pipe, lostGraceMs);
-            if (jobTimeoutMs < 0) return exitCode;
+            var letsJobsRun = jobTimeoutMs < 0;
+            if (letsJobsRun) return exitCode;
+            // After Ctrl-C, give leftover jobs no time to finish.
             var waitMs = exitCode == ExitCode.Interrupted ? 0 : jobTimeoutMs;
-            if (guard.AwaitJobs(session, waitMs, graceMs)) return exitCode;
+            var haveJobsFinished = guard.AwaitJobs(session, waitMs, graceMs);
+            if (haveJobsFinished) return exitCode;
             var advice = signals.Token.IsCancellationRequested
                 ? ""
                 : $"; have it wait for them or end them, or change --job-timeout (now {jobTimeoutMs / 1000} s)";
@@ -140,7 +152,8 @@ internal sealed partial class CommandGuard
             lock (_lock)
             {
                 _hasCommandEnded = true;
-                if (_killDeadline is null) break;
+                var isEndingTree = _killDeadline is not null;
+                if (!isEndingTree) break;
             }
         }
 
@@ -213,6 +226,7 @@ internal sealed partial class CommandGuard
         {
             var isFirst = _killDeadline is null;
             var killDeadline = Environment.TickCount64 + graceMs;
+            // Keep an earlier deadline. The comparison is false while there is none.
             if (killDeadline >= _killDeadline) return;
             _killDeadline = killDeadline;
             // Also send SIGCONT, because a stopped process handles SIGTERM only when it continues.

@@ -86,12 +86,13 @@ internal static class ExclusiveCommandRunner
         // The notice reports when the local node begins to leave the cluster, and delays that until it is disposed.
         await using var notice = new LeaveNotice(held.LockConnection);
         await notice.StartAsync($"ocf with a command (process {Environment.ProcessId})", held.Lost);
-        // If the hold is already lost, do not start the command. The 0 is never returned, as the next line throws.
-        var exitCode = IsLost() ? 0 : await RunGuardedAsync(command, timeouts, held, notice.Leaving, stop);
-        return IsLost()
-            ? throw new CommandFailure(
-                ExitCode.NotConnected, $"{held.Description} was lost, and the command was stopped")
-            : exitCode;
+        var exitCode = 0;
+        // If the hold is already lost, do not start the command.
+        if (!IsLost()) exitCode = await RunGuardedAsync(command, timeouts, held, notice.Leaving, stop);
+        if (IsLost())
+            throw new CommandFailure(
+                ExitCode.NotConnected, $"{held.Description} was lost, and the command was stopped");
+        return exitCode;
 
         bool IsLost() =>
             held.Lost.IsCancellationRequested || notice.Leaving.IsCancellationRequested || HasLeaseExpired();
@@ -123,12 +124,15 @@ internal static class ExclusiveCommandRunner
             var isInForeground = ProcessEntry.Find(Environment.ProcessId) is { IsInForeground: true };
             return !isInForeground;
         });
+
         // If the guard is killed, its descendants become children of this process, where KillOrphansAsync finds them.
         Libc.AdoptOrphans();
         using var running = new GuardedCommand(
             command, held.Token, held.LockConnection.Connection, timeouts, timeouts.KillAfterMs ?? held.GraceMs,
             variables: []);
         started = running;
+
+        // Tell the guard to end the command on a signal or a stop, when the node leaves, and when the hold is lost.
         using var endSource = CancellationTokenSource.CreateLinkedTokenSource(signals.Token, stop);
         await using var endRegistration =
             endSource.Token.Register(() => running.Send(CommandGuard.Order.End, timeouts.GraceMs));
@@ -140,6 +144,7 @@ internal static class ExclusiveCommandRunner
         {
             // The guard tracks the expiry too, because this process may be suspended while the command runs on.
             lead.Renewed = () => running.Send(CommandGuard.Order.Expire, lead.ValidUntil.GetValueOrDefault());
+            // Renewed is a callback. Call it once now, so that the guard learns the first expiry.
             lead.Renewed();
         }
 

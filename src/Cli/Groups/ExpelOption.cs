@@ -24,6 +24,7 @@ internal static class ExpelOption
         }
         catch (RequestRefusedException refused) when (refused.Reason == RefusalReason.Expelled && script is not null)
         {
+            // The script holds no lock or election, so it has no fencing token and nothing that could be lost.
             await ExclusiveCommandRunner.RunAsync(["/bin/sh", "-c", script], token: 0, held: null, stop);
             throw;
         }

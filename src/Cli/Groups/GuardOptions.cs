@@ -3,7 +3,8 @@ using System.CommandLine;
 namespace Ocf.Cli;
 
 /// <summary>
-/// The options that say how the command of a <see cref="ExclusiveCommandRunner"/> and its jobs are ended.
+/// The command-line options that say how a command is ended which <see cref="ExclusiveCommandRunner"/> runs under a
+/// lock or lead. Its "jobs" are the background processes that are still running when the command itself has exited.
 /// </summary>
 internal sealed class GuardOptions
 {
@@ -36,9 +37,13 @@ internal sealed class GuardOptions
 
     private static int DefaultJobSeconds => CompatibilityMode.EndsLeftoverJobsAtOnce ? 0 : FallbackJobSeconds;
 
-    public GuardTimeouts Read(ParseResult parsed) => new(
-        parsed.GetValue(_keepJobs) ? null : 1000 * (parsed.GetValue(_jobTimeout) ?? DefaultJobSeconds),
-        1000 * parsed.GetValue(_killAfter));
+    public GuardTimeouts Read(ParseResult parsed)
+    {
+        const int millisecondsPerSecond = 1000;
+        int? jobSeconds = parsed.GetValue(_keepJobs) ? null : parsed.GetValue(_jobTimeout) ?? DefaultJobSeconds;
+        var killAfterSeconds = parsed.GetValue(_killAfter);
+        return new GuardTimeouts(millisecondsPerSecond * jobSeconds, millisecondsPerSecond * killAfterSeconds);
+    }
 }
 
 /// <summary>The timeouts for ending a guarded command and its jobs.</summary>

@@ -14,6 +14,10 @@ internal sealed class GuardedCommand : IDisposable
 {
     private readonly SafePipeHandle _pipe;
 
+    /// <summary>
+    /// Starts the guard. The command gets the environment <paramref name="variables"/>, and the fencing token
+    /// <paramref name="token"/> in <c>OCF_TOKEN</c>.
+    /// </summary>
     /// <param name="heldConnection">The connection to the node, which stays open for as long as the guard runs.</param>
     /// <param name="lostGraceMs">The time between SIGTERM and SIGKILL if the held lock or lead is lost.</param>
     public GuardedCommand(
@@ -32,11 +36,13 @@ internal sealed class GuardedCommand : IDisposable
             var connection = heldConnection is { Descriptor: { IsClosed: false } open }
                 ? ChildProcess.GetDescriptorNumber(open)
                 : pipe;
+            // The guard reads these arguments by position. A job timeout of -1 lets the command's jobs run on.
             int[] numbers = [pipe, connection, lostGraceMs, times.GraceMs, times.JobTimeoutMs ?? -1];
             var launch = Launch.ForCommand(
                 [.. ProcessImage.SelfCommand, CommandGuard.StartArgument, .. numbers.Select(each => $"{each}"),
                     .. command],
                 [("OCF_TOKEN", token.ToString(CultureInfo.InvariantCulture)), .. variables]);
+            // Each pair is a descriptor's number here and in the guard, which inherits it under the same number.
             Guard = ChildProcess.StartAttached(launch, (pipe, pipe), (connection, connection));
         }
         catch (IOException fault)
@@ -48,6 +54,7 @@ internal sealed class GuardedCommand : IDisposable
     /// <summary>The guard process, which exits with the command's exit code.</summary>
     public ChildProcess Guard { get; }
 
+    /// <summary>Sends a message with its numeric argument to the guard. Does nothing once the pipe is closed.</summary>
     public void Send(CommandGuard.Order message, long number)
     {
         var bytes = MemoryMarshal.AsBytes<long>([(long)message, number]);

@@ -50,10 +50,13 @@ internal static class StateCommand
                     ? await state.ListKnownAsync(keyPrefix, stop)
                     : await state.ListAsync(keyPrefix, stop);
                 foreach (var entry in entries) terminal.Output.WriteLine(FormatEntry(entry));
+                // Give a hint if the user typed the prefix of the cluster's own entries without its final slash, and
+                // so found nothing.
                 var lacksOnlySlash = keyPrefix + "/" == ClusterEntry.Prefix;
                 if (!lacksOnlySlash || entries.Count > 0) return;
-                // The user typed the prefix of the cluster's own entries without its slash, and so found nothing. The
-                // next call only checks permission: it throws if the user may not read them, which makes the hint moot.
+
+                // This call lists the node attributes, which are among the cluster's own entries, only as a permission
+                // check. It throws if the user may not read them, because the hint would then be of no use.
                 await state.ListKnownAsync(AttributeName.Prefix, stop);
                 terminal.Error.WriteLine($"the entries of the cluster itself need the prefix '{ClusterEntry.Prefix}'");
             }).With(known),

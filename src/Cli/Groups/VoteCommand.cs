@@ -44,6 +44,7 @@ internal static class VoteCommand
             $"What to run in each phase, after '--': 0 approves, {ContinueExitCode} wants another phase, all "
             + $"else rejects");
         var weight = CreateNumberOption("--weight", "What the vote counts (default: 1)");
+        // With --admit, the voters vote on each applicant. The option's value is the timeout of each phase.
         var admit = new Option<int?>("--admit")
         {
             Description = "The voters decide on each new one, whose node is OCF_APPLICANT; so long may a phase take",

@@ -6,7 +6,10 @@ using Ocf.Real;
 
 namespace Ocf.Cli;
 
-/// <summary><c>ocf monitor</c> hands over to <c>ocf-monitor</c>, so that a node contains no web server.</summary>
+/// <summary>
+/// <c>ocf monitor</c>: replaces this process with the separate program <c>ocf-monitor</c>, so that the program
+/// <c>ocf</c> need not contain a web server.
+/// </summary>
 internal static class MonitorCommand
 {
     public static Command Create(Terminal terminal)
@@ -16,6 +19,7 @@ internal static class MonitorCommand
         return command;
     }
 
+    /// <summary>Returns the command line that starts <c>ocf-monitor</c>, without its options.</summary>
     private static string[] FindProgram()
     {
         var program = Path.Combine(AppContext.BaseDirectory, "ocf-monitor");
@@ -27,7 +31,10 @@ internal static class MonitorCommand
             : throw new CommandFailure(ExitCode.Unavailable, $"{why}; it is part of the package and the tarball ocf");
     }
 
-    /// <summary>Rebuilds the options given to this command, as <c>--name</c> or <c>--name=value</c>.</summary>
+    /// <summary>
+    /// Rebuilds the options given to this command, as <c>--name</c> or <c>--name=value</c>. Defaults (implicit options)
+    /// and the global (recursive) options of <c>ocf</c> are left out.
+    /// </summary>
     private static IEnumerable<string> ForwardedOptions(ParseResult parsed) =>
         from option in parsed.CommandResult.Children.OfType<OptionResult>()
         where option is { Implicit: false, Option.Recursive: false }

@@ -11,7 +11,10 @@ internal static class TestbedProgram
     public static bool IsInstalled => File.Exists(Location);
 
     /// <summary>Returns the testbed, or null if it is not installed. For commands that can work without it.</summary>
-    /// <exception cref="TestbedNeeded">The testbed is installed, but this process is not the testbed.</exception>
+    /// <exception cref="TestbedNeeded">
+    /// The testbed is installed, but this process is not the testbed. The command must be run again by
+    /// <see cref="Exec"/>.
+    /// </exception>
     public static ITestbed? GetIfInstalled(Terminal terminal) =>
         terminal.Testbed ?? (IsInstalled ? throw new TestbedNeeded() : null);
 

@@ -100,7 +100,8 @@ internal sealed partial class CibFile
 
     /// <summary>
     /// Imports the configuration together with its companion files: those of Corosync, SBD and Booth. A pcs text may
-    /// imply such a file, because pcs would write it. A file that the user gave overrides the implied one.
+    /// hold settings that pcs would write to such a file; the file made from them is called implied. A companion file
+    /// that the user gave overrides the implied one.
     /// </summary>
     /// <exception cref="XmlException">See <see cref="ToCommandFailure"/>.</exception>
     public ImportedCluster Import()
@@ -121,8 +122,9 @@ internal sealed partial class CibFile
                 ? remark with { File = Path, Line = lineOf(remark.Line) }
                 : remark;
 
-        // A remark that an operation gets the default timeout is only a guess if pcs would have added that operation,
-        // with a timeout of its own. The check for short timeouts is skipped for exactly those resources.
+        // If a resource omits an operation, the import remarks that the default timeout applies. But pcs may add that
+        // operation with a timeout of its own, and then the remark is only an assumption. The resources to which pcs
+        // would add operations are those for which the check for short timeouts is skipped.
         ImportRemark MarkAssumption(ImportRemark remark) =>
             remark.NamesDefaultTimeout && IsCheckSkipped(remark.Line, ShortTimeout.Check.Kind)
                 ? remark with { IsAssumption = true }
@@ -134,14 +136,15 @@ internal sealed partial class CibFile
         {
             var explicitFile = InputFormat.FindFileOfKind(_files, kind);
             if (implied is not { IsEmpty: false }) return explicitFile;
-            lineMappers[$"{Path} ({kind})"] = implied.GetSourceLine;
+            var impliedPath = $"{Path} ({kind})";
+            lineMappers[impliedPath] = implied.GetSourceLine;
             if (explicitFile is var (explicitPath, _))
                 remarks.Add(new ImportRemark(
                     Path, implied.GetSourceLine(1), $"{explicitPath} takes the place of these settings")
                 {
                     Impact = ImportImpact.Cosmetic,
                 });
-            return explicitFile ?? ($"{Path} ({kind})", implied.Text);
+            return explicitFile ?? (impliedPath, implied.Text);
         }
     }
 
@@ -166,7 +169,10 @@ internal sealed partial class CibFile
     public bool IsReliable(Finding finding)
     {
         var isIncomplete = IsPartial || HasSkippedCommands;
+        // The fence devices may be defined in the part that the text does not show.
         if (isIncomplete && finding is { Kind: "no-fencing", IsError: true }) return false;
+
+        // These three findings depend on the cluster's nodes and quorum, which the conversion may have had to assume.
         var hasQuorumAssumption =
             _convertedText?.Remarks.Any(each => each is { IsAssumption: true, Impact: ImportImpact.Quorum }) == true;
         if (hasQuorumAssumption && finding.Kind is "fence-race" or "unfenced-node" or "banned-everywhere") return false;

@@ -37,8 +37,8 @@ internal static class ClusterSource
         }
 
         var bytes = System.Text.Encoding.UTF8.GetBytes(text);
-        if (!ClusterFileReader.IsMeant(bytes) && ReadScenarioCluster(bytes, path, terminal) is { } cluster)
-            return cluster;
+        var looksLikeClusterFile = ClusterFileReader.IsMeant(bytes);
+        if (!looksLikeClusterFile && ReadScenarioCluster(bytes, path, terminal) is { } cluster) return cluster;
         var read = ClusterFileReader.Read(bytes, path);
         InputFiles.PrintDiagnostics(read.Diagnostics, terminal);
         return read.Value?.Cluster ?? throw new CommandFailure(ExitCode.Usage, $"{path} has errors");
@@ -64,13 +64,14 @@ internal static class ClusterSource
         }
     }
 
-    /// <summary>
-    /// Returns the cluster of a scenario, or null. A generated cluster needs the testbed. Standard input is never
-    /// handed over to it, because it cannot be read twice.
-    /// </summary>
+    /// <summary>Returns the cluster of a scenario file, or null if none can be read from it.</summary>
     private static ClusterConfiguration? ReadScenarioCluster(byte[] bytes, string path, Terminal terminal)
     {
         if (ClusterFileReader.ReadOfScenario(bytes) is { } cluster) return cluster;
+
+        // A scenario may generate its cluster, which only the separate program ocf-testbed can do. GetIfInstalled runs
+        // the whole command again in that program. Standard input ("-") cannot be read a second time, so for it the
+        // testbed is used only if this process already is the testbed.
         var testbed = path == "-" ? terminal.Testbed : TestbedProgram.GetIfInstalled(terminal);
         return testbed?.ReadScenarioCluster(bytes, path);
     }

@@ -7,6 +7,7 @@ internal static class ClusterText
 {
     private const int MaxLength = 64 << 20;
 
+    /// <summary>Returns the text of the file, or of the standard input if the path is "-".</summary>
     /// <param name="isCluster">
     /// Whether to recognise unsupported formats, and refuse them with an error that names the format.
     /// </param>

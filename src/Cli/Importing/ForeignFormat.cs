@@ -9,6 +9,7 @@ namespace Ocf.Cli;
 /// </summary>
 internal static partial class ForeignFormat
 {
+    // The remedies that end the error messages. QueryAdvice says how to save a CIB with 'cibadmin --query'.
     private const string QueryAdvice = InputFormat.QueryAdvice;
     private const string NoImportAdvice = "Ocf does not import it";
     private const string PcsQueryAdvice = $"{QueryAdvice}, as does 'pcs cluster cib cib.xml'";
@@ -43,8 +44,10 @@ internal static partial class ForeignFormat
     /// <summary>The files of other cluster managers for whose users the manual has a page.</summary>
     private static readonly (string Pattern, string Name, string Remedy)[] OtherManagerFormats =
     [
+        // A block of keepalived, such as "vrrp_instance VI_1 {".
         (@"^[ \t]*(vrrp_instance|vrrp_script|vrrp_sync_group|global_defs|virtual_server)\b[^{\n]*\s*\{",
             "a keepalived.conf", $"{NoImportAdvice}; docs/start/from-keepalived.md shows what to write instead"),
+        // Two top-level YAML keys of Patroni, in any order.
         (@"\A(?=[\s\S]*^(scope|restapi):)(?=[\s\S]*^(postgresql|bootstrap):)",
             "a patroni.yml", $"{NoImportAdvice}; docs/operate/from-patroni.md shows how to move the database"),
     ];
@@ -55,10 +58,12 @@ internal static partial class ForeignFormat
         (@"^[ \t]*<cib[\s>]", "a CIB with other text before it", $"remove that text; {QueryAdvice}"),
         (@"^[ \t*]*(Current DC:|Cluster Summary:|Online: \[)|\((ocf|stonith):\S+\):\s",
             "the status that crm_mon, 'crm status' or 'pcs status' prints", QueryAdvice),
+        // A pcs command, possibly after a shell prompt or sudo.
         (@"^[ \t]*(\S.*[#$] )?(sudo )?pcs (-f \S+ )?(resource|stonith|constraint|property|cluster) ",
             "a list of pcs commands that create nothing", PcsQueryAdvice),
         (@"""(primitives|cluster_name)""\s*:", "the JSON output of pcs", PcsQueryAdvice),
         (@"^[ \t]*(auto_failback|deadtime|keepalive|ucast|bcast)[ \t]+\w", "an ha.cf of Heartbeat", NoCibAdvice),
+        // A node's name, followed by an IPv4 address or by a resource such as "Filesystem::/dev/sda1".
         (@"^[\w.-]+[ \t]+(\d+(\.\d+){3}|([\w.\\-]+\s+)*\w+::)", "a haresources file of Heartbeat", NoCibAdvice),
         (@"^[ \t]*resource \S+\s*\{", "a configuration of DRBD", QueryAdvice),
         (@"(pacemaker-\w+|pengine|crmd|corosync) ?\[\d+\]", "a log", QueryAdvice),
@@ -94,8 +99,10 @@ internal static partial class ForeignFormat
             terminal.Error.WriteLine($"{path} is {description}");
     }
 
+    /// <summary>Returns whether the text is a configuration file of keepalived or Patroni.</summary>
     public static bool IsOfAnotherManager(string content) => Describe(OtherManagerFormats, content) is not null;
 
+    /// <summary>Returns whether the text is in one of the <see cref="TextFormats"/>, which Ocf does not read.</summary>
     public static bool IsKnown(string content) => Describe(TextFormats, content) is not null;
 
     private static void Refuse(string path, string? description)

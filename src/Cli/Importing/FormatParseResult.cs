@@ -13,6 +13,7 @@ namespace Ocf.Cli;
 /// </param>
 internal readonly partial record struct FormatParseResult(bool IsParsed, int ResourceCount)
 {
+    /// <summary>Top-level keys, any one of which identifies a YAML text as a cluster file or a scenario.</summary>
     private static readonly string[] YamlKeys = ["key-file", "nodes", "cluster", "ocf", "steps"];
 
     /// <summary>
@@ -36,8 +37,10 @@ internal readonly partial record struct FormatParseResult(bool IsParsed, int Res
         }
     }
 
+    /// <summary>Whether the text has a <c>primitive</c> statement, with which the crm shell defines a resource.</summary>
     public static bool HasPrimitive(string text) => CrmResource().IsMatch(text);
 
+    /// <summary>Returns the result for a text that is not well-formed XML.</summary>
     public static FormatParseResult ForBrokenXml(string text) => new(IsParsed: false, XmlResource().Count(text));
 
     public static FormatParseResult ParseAsYaml(string text)
@@ -74,13 +77,19 @@ internal readonly partial record struct FormatParseResult(bool IsParsed, int Res
         return new(settings.All(setting => setting.Key != ""), ResourceCount: 0);
     }
 
+    /// <summary>
+    /// Parses the text with <paramref name="read"/>, which converts it to Pacemaker's XML configuration (a CIB). If
+    /// that fails, <paramref name="resourcePattern"/> estimates the number of resources in the text.
+    /// </summary>
     private static FormatParseResult ParseWithConverter(
         string text, Func<string, CorosyncFile?, CibText> read, Regex resourcePattern)
     {
         try
         {
             var cib = read(text, null);
-            return new(!cib.IsPartial || XmlSetting().IsMatch(cib.Xml), XmlResource().Count(cib.Xml));
+            // A partial CIB lists no nodes, so it must have a resource, a setting or a constraint to count.
+            var configuresCluster = !cib.IsPartial || XmlSetting().IsMatch(cib.Xml);
+            return new(configuresCluster, XmlResource().Count(cib.Xml));
         }
         catch (CibFault)
         {

@@ -27,7 +27,8 @@ internal static class ImportedFile
                 throw new CommandFailure(
                     ExitCode.BadConfiguration,
                     $"Ocf cannot call a node '{originalName}'; first rename it in Pacemaker");
-        var changedIds = imported.CorosyncIds.Where(_ => !CanKeepIds(imported)); // Either all ids change, or none.
+        // Either all ids change, or none.
+        var changedIds = imported.CorosyncIds.Where(_ => !CanKeepIds(imported));
         foreach (var (name, id) in changedIds)
         {
             var newId = fullCluster.FindNode(name)?.Index + 1;
@@ -43,12 +44,13 @@ internal static class ImportedFile
         {
             Networks = fullCluster.Networks,
         };
+        // Pacemaker's daemons are in the system group haclient, and need access to the node's socket.
         return YamlWriter.Write(BuildTree(cluster, imported).Put("access", "use", "haclient"));
     }
 
     /// <summary>
-    /// Returns whether the Corosync node ids can be kept. Either all are kept or none, because a tie-breaker may rely
-    /// on their order.
+    /// Returns whether the Corosync node ids can be kept, which needs all of them to be distinct and in Ocf's range.
+    /// Either all are kept or none, because a tie-breaker may rely on their order.
     /// </summary>
     private static bool CanKeepIds(ImportedCluster imported) =>
         imported.CorosyncIds.Values.Distinct().Count(id => id is > 0 and <= NodeSet.Capacity)

@@ -12,6 +12,7 @@ internal static partial class ReportFolder
     private const int MaxEntries = 500_000;
     private const int MaxCopies = 256;
 
+    /// <summary>The configuration files that are read together with the CIB.</summary>
     private static readonly (string Name, InputKind Kind)[] Companions =
         [("corosync.conf", InputKind.Corosync), ("sbd", InputKind.Sbd), ("booth.conf", InputKind.Booth)];
 
@@ -44,7 +45,8 @@ internal static partial class ReportFolder
     /// </summary>
     private static string FindNewestCib(string folder, IEnumerable<(string Path, string Text)> copies)
     {
-        // CIBs are ranked by Pacemaker's three version counters. On a tie, that of the coordinator (DC) wins.
+        // CIBs are ranked by Pacemaker's three version counters. On a tie, the CIB of the coordinator wins, whose folder
+        // a report marks with a file named DC.
         var cibs = (
             from copy in copies
             where InputFormat.Detect(copy.Text) == InputKind.Xml
@@ -56,8 +58,8 @@ internal static partial class ReportFolder
                 NumericAttribute(root, "num_updates"),
                 File.Exists(Path.Join(Path.GetDirectoryName(copy.Path), "DC")))
             select (copy.Path, Cluster: clusterName, Rank: rank)).ToList();
-        if (cibs.Where(each => each.Cluster != "").DistinctBy(each => each.Cluster).ToList() is [var first, var second,
-            ..])
+        var onePerCluster = cibs.Where(each => each.Cluster != "").DistinctBy(each => each.Cluster).ToList();
+        if (onePerCluster is [var first, var second, ..])
             throw Refusal($"{first.Path} and {second.Path} are of different clusters; name the folder of one");
         return cibs is []
             ? throw Refusal(
@@ -72,9 +74,9 @@ internal static partial class ReportFolder
     }
 
     /// <summary>
-    /// Finds the relevant files below the folder, by name. A link in an untrusted archive could name any file of this
-    /// machine, so only a report's own kind of link is followed: to the same name one folder up. Files without a length
-    /// are skipped, because a pipe or a device would block.
+    /// Finds the relevant files below the folder, by name. Links are skipped, because a link in an untrusted archive
+    /// could name any file of this machine. Empty files are skipped too, because they may be pipes or devices, whose
+    /// reading would block.
     /// </summary>
     private static ILookup<string, string> FindFilesByName(string folder)
     {
@@ -86,6 +88,8 @@ internal static partial class ReportFolder
         if (allFiles.Count > MaxEntries)
             throw Refusal($"{folder} has more than {MaxEntries} files; name those to be read");
         string[] names = ["cib.xml", .. Companions.Select(each => each.Name)];
+        // The one exception: if the folder is that of a single node, its cib.xml may be a link to ../cib.xml, the
+        // report's shared copy. Follow links of exactly that form.
         var linkTargets = names.Where(name => new FileInfo(Path.Join(folder, name)).LinkTarget == $"../{name}")
             .Select(name => Path.Join(folder, "..", name));
         return allFiles.Concat(linkTargets)

@@ -10,9 +10,11 @@ namespace Ocf.Cli;
 internal static class DeadlockText
 {
     /// <summary>Describes the current deadlocks, and those that the cluster has broken.</summary>
-    /// <param name="earlier">
-    /// A previous listing. The nodes answer at different moments, so only entries that are in both listings count.
+    /// <param name="earlier">A listing of all locks.</param>
+    /// <param name="later">
+    /// A second listing. The nodes answer at different moments, so only entries that are in both listings count.
     /// </param>
+    /// <param name="victims">The requests that the cluster has refused in order to break a deadlock.</param>
     public static IEnumerable<string> Explain(LockList earlier, LockList later, LockList victims)
     {
         var stable =
@@ -27,6 +29,7 @@ internal static class DeadlockText
                     + $"'{LockText.PathOf(entry)}', because {LockText.DescribeWaitReason(entry, stable)}.";
         }
 
+        // For a victim, Waits is the time since its request was refused.
         foreach (var victim in victims.Entries.OrderByDescending(each => each.Waits))
             yield return $"{HumanFormat.Duration(victim.Waits)} ago transaction {victim.Owner} of "
                 + $"{LockText.NameOf(victim)} was "
@@ -37,6 +40,7 @@ internal static class DeadlockText
     private static IEnumerable<List<LockEntry>> FindCycles(IReadOnlyList<LockEntry> entries)
     {
         var byName = entries.ToLookup(entry => entry.Name);
+        // A party is a transaction, or a client without one. Wanted is the mode for which an entry waits, if it waits.
         var waitingByParty = entries.Where(entry => entry.Wanted is not null).ToLookup(PartyOf);
 
         // The edges of the graph. A request waits for the requests of each party whose lock blocks it, and for those
@@ -78,13 +82,19 @@ internal static class DeadlockText
         }
     }
 
-    /// <summary>
-    /// Returns whether another request is ahead in the same lock's queue. Conversions come before new requests, and
-    /// range requests are not ordered.
-    /// </summary>
-    private static bool IsAhead(LockEntry other, LockEntry entry) =>
-        other.Wanted is not null && entry.Range is null && other.HasNameOf(entry)
-        && (other.Mode is not null, other.Waits).CompareTo((entry.Mode is not null, entry.Waits)) > 0;
+    /// <summary>Returns whether another request is ahead of the entry in the same lock's queue.</summary>
+    private static bool IsAhead(LockEntry other, LockEntry entry)
+    {
+        var isOtherWaiting = other.Wanted is not null;
+        // Requests for a range are not ordered.
+        if (!isOtherWaiting || entry.Range is not null || !other.HasNameOf(entry)) return false;
+
+        // A conversion asks for another mode of a lock that is already granted, and comes before new requests.
+        var isOtherConversion = other.Mode is not null;
+        var isEntryConversion = entry.Mode is not null;
+        if (isOtherConversion != isEntryConversion) return isOtherConversion;
+        return other.Waits > entry.Waits;
+    }
 
     /// <summary>Returns who holds or waits: the entry's transaction, or its client if it names none.</summary>
     private static string PartyOf(LockEntry entry) => entry.Owner == "" ? LockText.NameOf(entry) : entry.Owner;

@@ -31,6 +31,7 @@ internal static class LockText
 
     public static string DescribeWaitReason(LockEntry entry, LockList list)
     {
+        // First the reasons that hold up every lock, and then the clients that block this entry.
         if (list.IsTooEarly) return "no lock is granted until all nodes have been members at once, with this release";
         if (list.AwaitedNodes.Count > 0)
             return $"no lock is granted until {string.Join(" and ", list.AwaitedNodes)} "
@@ -52,6 +53,7 @@ internal static class LockText
         var spacePrefix = entry.Space == "" ? "" : $"{entry.Space}:";
         var path = spacePrefix + string.Join(" > ", [.. entry.Parents, entry.Name]);
         if (entry.Range is not { } range) return path;
+        // A range without an upper limit is shown with an open end.
         return path + $"[{range.First}..{(range.Last >= long.MaxValue ? "" : range.Last)}]";
     }
 

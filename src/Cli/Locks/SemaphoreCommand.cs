@@ -33,6 +33,8 @@ internal static class SemaphoreCommand
                     var semaphoreName = parsed.GetRequiredValue(name);
                     var commandWords = parsed.GetRequiredValue(program);
                     var semaphore = cluster.Locks.Semaphore(semaphoreName, parsed.GetValue(limit).GetValueOrDefault());
+
+                    // With --wait, give up after that many seconds. Without it, wait for as long as it takes.
                     await using var permit = parsed.GetValue(wait) is { } seconds
                         ? await semaphore.TryAcquireAsync(TimeSpan.FromSeconds(seconds), stop)
                             ?? throw new CommandFailure(

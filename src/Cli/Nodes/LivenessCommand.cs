@@ -25,8 +25,8 @@ internal static class LivenessCommand
                 {
                     var roundTripNote =
                         peer.RoundTrip is { } roundTrip ? $" (round trip {roundTrip.TotalMilliseconds:F2} ms)" : "";
-                    terminal.Output
-                        .WriteLine($"{(peer.IsRouter ? "router " : "")}{peer.Node}: {peer.Verdict}{roundTripNote}");
+                    var routerPrefix = peer.IsRouter ? "router " : "";
+                    terminal.Output.WriteLine($"{routerPrefix}{peer.Node}: {peer.Verdict}{roundTripNote}");
                     foreach (var network in peer.Networks) terminal.Output.WriteLine(FormatEvidence(network));
                     terminal.Output.Flush();
                 }

@@ -35,7 +35,10 @@ internal static class RemoveNodeCommand
         return command;
     }
 
-    /// <summary>Implements <c>--wiped</c>: clears the tombstone that the cluster keeps for a removed node.</summary>
+    /// <summary>
+    /// Implements <c>--wiped</c>. The cluster keeps a record (a tombstone) of each removed node, which may still have
+    /// the cluster key. This clears that record, on the operator's word that the node has been wiped.
+    /// </summary>
     private static async Task MarkWipedAsync(RunningCluster cluster, string name, bool isDryRun, Terminal terminal)
     {
         var decision = await cluster.Client.Configuration.CallAsync<ChangeDecided>(
@@ -51,6 +54,10 @@ internal static class RemoveNodeCommand
         });
     }
 
+    /// <summary>
+    /// Removes a node: prints what would change, asks for confirmation, runs the removal, and reports its result. A dry
+    /// run ends after the preview.
+    /// </summary>
     private static async Task RemoveAsync(
         RunningCluster cluster, string typedName, ParseResult parsed, Terminal terminal)
     {
@@ -72,6 +79,8 @@ internal static class RemoveNodeCommand
         foreach (var line in difference.Lines.Concat(check.Objections.Select(ProcedureClient.Describe)))
             terminal.Output.WriteLine(line);
 
+        // A node that is a member must first leave, so the preview shows what its leave does to the resources. For any
+        // other node, the preview shows only the effect of the changed cluster file.
         var leave = new PreviewCommand(OperatorAction.Leave, name, Subject: "");
         var previews = new Previews($"leave {name}", parsed.GetValue<string?>("--socket"), terminal, cluster.Stop);
         if (parsed.GetValue<bool>("--dry-run"))
@@ -94,6 +103,7 @@ internal static class RemoveNodeCommand
         if (status.HasMember(name)) await previews.ConfirmIfHarmfulAsync(leave);
         else if (terminal.MayPrompt)
             await ChangePreview.ConfirmAsync(cluster, file, running.Revision, options, terminal);
+        // The time that the operator spent at a prompt must not count against the timeout.
         if (terminal.MayPrompt) cluster.RestartTimeout();
 
         var revision = (await removal.RunAsync()).Revision;
@@ -123,9 +133,11 @@ internal static class RemoveNodeCommand
     /// <summary>
     /// Describes how the node left. If it failed to stop a resource, or died meanwhile, it was fenced instead.
     /// </summary>
-    private static string DescribeLeave(string name, ClusterStatus before, ClusterStatus after) =>
-        after.Details.Fencing.Except(before.Details.Fencing)
-            .FirstOrDefault(each => each.Target == name && each.Outcome == "confirmed") is { } fencing
-            ? $"it was fenced instead: {fencing.Why}"
-            : "done";
+    private static string DescribeLeave(string name, ClusterStatus before, ClusterStatus after)
+    {
+        var newFencings = after.Details.Fencing.Except(before.Details.Fencing);
+        if (newFencings.FirstOrDefault(each => each.Target == name && each.Outcome == "confirmed") is { } fencing)
+            return $"it was fenced instead: {fencing.Why}";
+        return "done";
+    }
 }

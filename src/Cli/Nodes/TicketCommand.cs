@@ -92,9 +92,12 @@ internal static class TicketCommand
                 return;
             }
 
+            // Make the change: through the arbiters, or else directly in the replicated state.
             if (isArbitrated) await tickets.ChangeAsync(new(ticket.Owner, isGrant, parsed.GetValue(force)), stop);
             else if (state is null) await cluster.State.RemoveAsync(ticket.Key, stop);
             else await cluster.State.SetAsync(ticket.Key, state, stop);
+
+            // The arbiters have only stored the command. Unless --no-wait is given, wait until it has taken effect.
             var isOnlyAccepted = isArbitrated && parsed.GetValue(noWait);
             if (isArbitrated && !isOnlyAccepted)
                 await AwaitStateAsync(

@@ -12,23 +12,8 @@ internal static class ChangeCommand
 {
     public static Command Create(OperatorActionKind kind, Terminal terminal)
     {
-        var resource = new Argument<string?>("RESOURCE") { Description = "Its id, or that of its group" };
-        if (ImpliedCommands.MayOmitResource(kind.Action))
-        {
-            resource.Arity = ArgumentArity.ZeroOrOne;
-            resource.Description = "Its id or group (default: all)";
-        }
-        var defaultValue = DescribeDefaultNode(kind);
-        var node = new Argument<string?>("NODE")
-        {
-            Description = $"Which node (default: {defaultValue})",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
-        if (kind.Action == OperatorAction.ForcePromote)
-        {
-            node.Arity = ArgumentArity.ExactlyOne;
-            node.Description = "The node of that copy";
-        }
+        var resource = CreateResourceArgument(kind);
+        var node = CreateNodeArgument(kind);
         Argument<string?>[] arguments = kind.Subject switch
         {
             OperatorSubject.Node => [node],
@@ -69,6 +54,35 @@ internal static class ChangeCommand
         return command;
     }
 
+    private static Argument<string?> CreateResourceArgument(OperatorActionKind kind)
+    {
+        var resource = new Argument<string?>("RESOURCE") { Description = "Its id, or that of its group" };
+        if (ImpliedCommands.MayOmitResource(kind.Action))
+        {
+            resource.Arity = ArgumentArity.ZeroOrOne;
+            resource.Description = "Its id or group (default: all)";
+        }
+
+        return resource;
+    }
+
+    private static Argument<string?> CreateNodeArgument(OperatorActionKind kind)
+    {
+        var defaultValue = DescribeDefaultNode(kind);
+        var node = new Argument<string?>("NODE")
+        {
+            Description = $"Which node (default: {defaultValue})",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
+        if (kind.Action == OperatorAction.ForcePromote)
+        {
+            node.Arity = ArgumentArity.ExactlyOne;
+            node.Description = "The node of that copy";
+        }
+
+        return node;
+    }
+
     /// <summary>Returns the help text for which node a command applies to if it names none.</summary>
     private static string DescribeDefaultNode(OperatorActionKind kind)
     {
@@ -106,11 +120,13 @@ internal static class ChangeCommand
 
             Previews.Confirm($"{command}", risks, terminal);
             if (MayHarm(command.Action)) await previews.ConfirmIfHarmfulAsync(ToPreviewRequest(command));
-            // A forced promotion gives up data, so always show the loss to the operator first.
             if (command.Action == OperatorAction.ForcePromote)
-                Previews.Confirm(
-                    $"{command}", ConsequencesOrThrow(command, await previews.GetAsync(ToPreviewRequest(command))),
-                    terminal);
+            {
+                // A forced promotion gives up data, so always show the loss to the operator first.
+                var promotionPreview = await previews.GetAsync(ToPreviewRequest(command));
+                Previews.Confirm($"{command}", ConsequencesOrThrow(command, promotionPreview), terminal);
+            }
+
             // 'ocf node lock' makes a node leave the cluster. If that is the local node, no status follows.
             var stopsLocalNode =
                 command.Action == OperatorAction.Lock && await IsLocalNodeAsync(command.Node, socket, stop);
@@ -118,6 +134,7 @@ internal static class ChangeCommand
             if (!stopsLocalNode) RequireStatus(command, outcome.Status);
             PrintOutcome(command, outcome, terminal);
             lastStatus = outcome.Status;
+
             // A move without a target node is sent as a ban. Without a lifetime, the ban stays until it is cleared.
             var isMoveSentAsBan = command.Action != requested.Action;
             if (isMoveSentAsBan && command.Lifetime == TimeSpan.Zero)
@@ -246,6 +263,7 @@ internal static class ChangeCommand
         {
             throw new CommandFailure(code, code switch
             {
+                // A withdrawn move was tried before it was refused, so "nothing was changed" might be untrue.
                 _ when fault is RequestRefusedException { IsWithdrawn: true } => $"{requested}: {fault.Message}",
                 ExitCode.Unsatisfied => $"{requested}: refused, nothing was changed: {fault.Message}",
                 ExitCode.Indeterminate => $"{requested}: not known to be done: {fault.Message}; see 'ocf status'",
@@ -257,8 +275,8 @@ internal static class ChangeCommand
 
     private static void PrintOutcome(ClusterCommand requested, CommandOutcome outcome, Terminal terminal)
     {
-        // A restart fails if the resource does not run afterwards, because that is its only result. Other commands
-        // leave a decision that stays in force.
+        // Shortfall describes what the command did not achieve. For a restart that is an error if the resource does not
+        // run afterwards. For other commands it is only mentioned below, because they stay in force.
         if (requested is { Action: OperatorAction.Restart, Resource: { } id }
             && outcome is { Status: { } status, Shortfall: { } obstacle })
         {

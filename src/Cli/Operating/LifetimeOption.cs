@@ -27,9 +27,11 @@ internal static class LifetimeOption
     /// <summary>Parses a duration. Returns zero if the text is invalid.</summary>
     public static TimeSpan Read(string text)
     {
-        if (TimeText.Read(text, out var time) is null) return time;
+        var clusterFormatError = TimeText.Read(text, out var time);
+        if (clusterFormatError is null) return time;
         try
         {
+            // XmlConvert parses the durations of ISO 8601, such as PT2H.
             return XmlConvert.ToTimeSpan(text);
         }
         catch (Exception fault) when (fault is FormatException or OverflowException)

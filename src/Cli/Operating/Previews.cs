@@ -27,7 +27,8 @@ internal sealed class Previews(string commandText, string? socket, Terminal term
         if (preview.Objection != "")
             throw new CommandFailure(ExitCode.Unsatisfied, $"{commandText}: would be refused: {preview.Objection}");
         var report = terminal.DryRun;
-        report.WouldChange = report.WouldChange == true || !preview.IsSoAlready;
+        var isAlreadyInEffect = preview.IsSoAlready;
+        report.WouldChange = report.WouldChange == true || !isAlreadyInEffect;
         report.Steps.AddRange(preview.Steps);
         report.Consequences.AddRange(preview.Consequences);
         var stepLines = lines ?? preview.Steps.Select(step => $"{step}");
@@ -76,6 +77,7 @@ internal sealed class Previews(string commandText, string? socket, Terminal term
     /// </summary>
     public async Task ConfirmIfHarmfulAsync(PreviewRequest request)
     {
+        // A command with an objection will be refused anyway, so there is nothing to confirm.
         if (await TryGetAsync(request) is { Objection: "" } answer) Confirm(commandText, answer.Consequences, terminal);
     }
 

@@ -11,6 +11,11 @@ namespace Ocf.Cli;
 /// The cluster that <c>ocf simulate</c> examines, as an Ocf configuration. The command needs this form to parse
 /// <c>--constraint</c>, to make a forecast, and to run the simulator.
 /// </summary>
+/// <remarks>
+/// The command describes the cluster in two forms: this configuration, and the scheduler's input
+/// (<see cref="SchedulerInput"/>). The two may use different names, such as <c>db-clone</c> in the input for the clone
+/// <c>db</c>. So names are translated in both directions when a constraint is added.
+/// </remarks>
 /// <param name="Names">Maps each node or resource name in the scheduler's input to its name in the cluster.</param>
 internal sealed record HypotheticalCluster(
     ClusterConfiguration Cluster, IReadOnlyDictionary<string, string> Names, IReadOnlyList<RecordedAction> History)
@@ -18,7 +23,8 @@ internal sealed record HypotheticalCluster(
     private const string CloneSuffix = "-clone";
 
     /// <summary>
-    /// The configuration without the operators' commands, because a forecast gets those from the resource manager.
+    /// The cluster without the effects of the operators' commands. A forecast starts from this one, because it gets
+    /// the commands from the resource manager.
     /// </summary>
     public ClusterConfiguration Configured { get; private init; } = Cluster;
 
@@ -41,20 +47,23 @@ internal sealed record HypotheticalCluster(
     /// </summary>
     public static HypotheticalCluster Create(ClusterConfiguration cluster, ClusterStatus status)
     {
+        // The status lists the resources in the order of the configuration, so its groups pair up with the cluster's.
         var groups = cluster.Groups.Zip(
             status.Resources.DistinctBy(each => each.Group),
             (group, groupStatus) =>
                 group with { Started = !groupStatus.IsDisabled, IsManaged = groupStatus.IsManaged });
-        // The bans and moves of operators have ids that start with "cli-". Moving a promotable clone moves its primary.
+        // Turn the operators' bans and moves, whose ids start with "cli-", into location constraints. A move has a
+        // positive score. Moving a promotable clone moves its primary, so that constraint is for the promoted role.
         var commandedLocations =
             from placement in status.Details.Bans.Concat(status.Details.Moves)
             let clone = cluster.Groups[cluster.FindGroupWith(placement.Resource)].CloneOptions
-            let rolePrefix = placement.Score > 0 && clone is { IsPromotable: true } ? "promoted " : ""
+            let movesPrimary = placement.Score > 0 && clone is { IsPromotable: true }
+            let rolePrefix = movesPrimary ? "promoted " : ""
             where placement.Id.StartsWith("cli-", StringComparison.Ordinal)
             select new LocationConstraint(
                 $"{rolePrefix}{placement.Resource} on {placement.Node}", [placement.Resource], placement.Node,
                 placement.Score,
-                rolePrefix == "" ? Role.Unknown : Role.Promoted, LocationConstraint.Always, Rules: []);
+                movesPrimary ? Role.Promoted : Role.Unknown, LocationConstraint.Always, Rules: []);
         var withCommands = cluster with
         {
             Groups = [.. groups],
@@ -132,7 +141,7 @@ internal sealed record HypotheticalCluster(
 
     /// <summary>
     /// Splits a constraint into words, and translates the names of the scheduler's input to those of the cluster.
-    /// Translation stops at a rule or a ticket.
+    /// The words after "if" (a rule) or "needs" (a ticket) name no nodes or resources, and stay as they are.
     /// </summary>
     private string[] SplitAndTranslate(string constraint)
     {

@@ -49,13 +49,16 @@ internal sealed record InjectedEvents
     }
 
     /// <summary>
-    /// Applies the events and returns the plan. An Ocf cluster is planned as its own manager would, and a CIB as
-    /// Pacemaker would.
+    /// Applies the events and returns the plan. The input is a CIB, which is Pacemaker's XML configuration and status.
+    /// A CIB that Ocf exported is planned as Ocf's own manager would plan it, and any other CIB as Pacemaker would.
     /// </summary>
     public Schedule Plan(SchedulerInput input, Func<ClusterConfiguration> getConfiguration)
     {
         var modifiedInput = Apply(input);
-        if (!ExportedSituation.HasAttributes(input)) return Scheduler.Plan(modifiedInput);
+        var wasExportedByOcf = ExportedSituation.HasAttributes(input);
+        if (!wasExportedByOcf) return Scheduler.Plan(modifiedInput);
+
+        // Ocf's manager must also see the events happen, so replay them on a forecast of the manager's state.
         var cluster = getConfiguration();
         var forecast = new Forecast(ExportedSituation.Read(cluster, modifiedInput));
         forecast.SimulateJoin(ToNodeSet(JoiningNodes));
@@ -76,8 +79,8 @@ internal sealed record InjectedEvents
         var modifiedInput = input with
         {
             HasQuorum = HasQuorum ?? input.HasQuorum,
-            // Guests and remote nodes may be missing from the node list. Keep the order of the records, which
-            // determines the numbers of instances.
+            // Append to the existing records, and do not rebuild them from input.Nodes: that list may lack guests and
+            // remote nodes, and the order of the records determines how clone instances are numbered.
             Status = [.. input.Status.Concat(CreateMissingRecords(input)).Select(ApplyNodeEvents)],
             Tickets = [.. TicketIds().Select(FindOrCreateTicket).Select(ApplyTicketEvents)],
         };

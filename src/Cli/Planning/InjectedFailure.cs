@@ -35,10 +35,13 @@ internal sealed partial record InjectedFailure(string Resource, string Task, lon
         if (!match.Success)
             throw new CommandFailure(
                 Cli.ExitCode.Usage, $"'{text}' is no operation, such as vip_monitor_10000@alice=7");
+        var groups = match.Groups;
         return new InjectedFailure(
-            match.Groups[1].Value, match.Groups[2].Value,
-            long.Parse(match.Groups[3].Value, CultureInfo.InvariantCulture), match.Groups[4].Value,
-            int.Parse(match.Groups[5].Value, CultureInfo.InvariantCulture));
+            Resource: groups[1].Value,
+            Task: groups[2].Value,
+            IntervalMs: long.Parse(groups[3].Value, CultureInfo.InvariantCulture),
+            Node: groups[4].Value,
+            ExitCode: int.Parse(groups[5].Value, CultureInfo.InvariantCulture));
     }
 
     /// <summary>Returns the input with this result added to the node's operation history and fail count.</summary>

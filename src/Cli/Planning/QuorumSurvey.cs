@@ -58,8 +58,8 @@ internal sealed class QuorumSurvey(ClusterConfiguration cluster)
         get
         {
             if (!CanTie || cluster.Quorum.Witness is not null) return "spread the 'votes' evenly over the nodes";
-            // From here on, a tie is possible and there is no witness. HasRules thus means that auto-tie-breaker or
-            // last-man-standing is set.
+            // From here on, a tie is possible and there is no witness. If a quorum rule is set nevertheless, it is
+            // auto-tie-breaker or last-man-standing, and a witness would have to replace it.
             if (cluster.Quorum.HasRules) return $"{AddWitnessAdvice} in place of the other quorum rules";
             if (Sites.Count > 0) return "add an arbiter ('device' under 'quorum') at another site";
             if (cluster.MemberNodes.Count > 2) return $"{AddWitnessAdvice}, or write 'auto-tie-breaker: true' there";

@@ -59,6 +59,7 @@ internal static class TransitionCommand
             if (!hasExactlyOneSource)
                 throw new CommandFailure(
                     ExitCode.Usage, "name either a file, as in 'ocf simulate cib.xml', or the running cluster with -L");
+            // "Picture" in the message means the graph that the format "dot" describes.
             if (parsed.GetValue(options.OverTime) && parsed.GetValue(format) == "dot")
                 throw new CommandFailure(ExitCode.Usage, "--over-time has no picture; choose -o text or -o json");
             var overTimeSimulator = parsed.GetValue(options.OverTime) ? RequireSimulator(simulator) : null;
@@ -84,9 +85,9 @@ internal static class TransitionCommand
     /// Applies the constraints and events of the command line, plans, and runs the simulator if one is given.
     /// </summary>
     /// <remarks>
-    /// The cluster comes in two forms. <paramref name="input"/> is its state in the form of Pacemaker's scheduler.
-    /// <paramref name="createCluster"/> builds it as an Ocf configuration, which added constraints, forecasts and the
-    /// simulator need. It is called only on demand, because importing a CIB prints remarks of its own.
+    /// The cluster is passed in two forms. <paramref name="input"/> is its state, as the planner reads it.
+    /// <paramref name="createCluster"/> builds its Ocf configuration, which only some options need. That function is
+    /// called only on demand, because for a CIB (Pacemaker's XML configuration) it runs an import that prints remarks.
     /// </remarks>
     private static (Schedule Schedule, ISimulationReport? Report) PlanWithEvents(
         SchedulerInput input, Func<HypotheticalCluster> createCluster, TransitionOptions options, ParseResult parsed,
@@ -186,7 +187,7 @@ internal static class TransitionCommand
         }
     }
 
-    /// <summary>Fails if <c>--corosync-conf</c> was given. It is called when the input is not a CIB.</summary>
+    /// <summary>Fails if <c>--corosync-conf</c> was given. Called for a cluster file or the running cluster.</summary>
     private static void RefuseCorosync(string? path)
     {
         if (path is not null)
@@ -216,6 +217,7 @@ internal static class TransitionCommand
                 terminal.Error.WriteLine($"{path}:{file.GetOriginalLine(line)}: warning: not supported: {feature}");
             if (file.HasStatus && cib.Input.Status.Count == 0)
                 terminal.Error.WriteLine($"{path}: note: its status is empty, so only a node of --node-up is online");
+            // The status to assume if the file has none: every member is online, and runs no resource.
             var onlineRecords =
                 from node in cib.Input.Nodes
                 where node.Kind == NodeKind.Member

@@ -44,6 +44,7 @@ internal sealed class TransitionOptions
         HelpName = "TIME",
     };
 
+    // Accepted only for compatibility with crm_simulate. The value is never read.
     private readonly Option<bool> _simulate = new("--simulate", "-S", "--run", "-R")
     {
         Description = "Accepted, and always done",

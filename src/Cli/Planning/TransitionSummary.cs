@@ -29,6 +29,8 @@ internal static class TransitionSummary
         var from = string.Join(' ', before.Nodes);
         var to = string.Join(' ', after.Nodes);
         var rolePrefix = before.Role is Role.Promoted or Role.Unpromoted ? $"{before.Role} " : "";
+
+        // The instance is stopped now, so it can only start.
         if (from == "")
         {
             if (to == "") return [];
@@ -37,11 +39,14 @@ internal static class TransitionSummary
 
         var vacatedNodes = before.Nodes.Except(after.Nodes).ToList();
         if (ChooseVerb(change) is not { } verb) return vacatedNodes.Select(node => ("Stop", rolePrefix + node));
-        // The instance stays on a node where it was already active. Either it is in the middle of a migration, whose
-        // source is the node that it leaves, or it is shown as staying in place.
+        // If the instance remains on a node where it is already active, show no move: let 'from' equal 'to'. The
+        // exception is a migration in progress, which is active on both nodes. Show its source as 'from'.
         var staysOnSomeNode = vacatedNodes.Count < before.Nodes.Count;
         if (staysOnSomeNode) from = verb == "Migrate" && vacatedNodes is [var source] ? source : to;
-        var where = (before.Role == after.Role, from == to) switch
+
+        var keepsRole = before.Role == after.Role;
+        var keepsNodes = from == to;
+        var where = (keepsRole, keepsNodes) switch
         {
             (true, true) => rolePrefix + to,
             (true, false) => $"{from} -> {to} {rolePrefix}".TrimEnd(),

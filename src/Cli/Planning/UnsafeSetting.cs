@@ -20,7 +20,10 @@ internal sealed record UnsafeSetting(
     /// </summary>
     public const string QuorumIgnored = "quorum-ignored";
 
-    /// <summary>The ids of the invariants that can break when a resource runs on two nodes at once.</summary>
+    /// <summary>
+    /// The invariants that can break when a resource runs on two nodes at once: no-split-brain (S1),
+    /// fence-before-takeover (S2), no-lost-write (S14) and one-site (S16).
+    /// </summary>
     private static readonly string[] DoubleRunInvariants = ["S1", "S2", "S14", "S16"];
 
     /// <summary>The only resource that the setting endangers, or null if it endangers all.</summary>
@@ -43,6 +46,8 @@ internal sealed record UnsafeSetting(
                 "no-fencing", "properties", "fencing-enabled",
                 "with 'fencing-enabled: false' a second copy starts while the first may still run",
                 "add a fence device, and remove 'fencing-enabled'", DoubleRunInvariants);
+
+            // Without fencing, the settings below do not matter.
             yield break;
         }
 
@@ -56,6 +61,8 @@ internal sealed record UnsafeSetting(
                 QuorumIgnored, "properties", "no-quorum-policy",
                 "with 'no-quorum-policy: ignore' a node without quorum goes on running resources",
                 "remove 'no-quorum-policy'", DoubleRunInvariants);
+
+        // This can break no-fence-loop (L6), state-agreement (S6) and no-lost-write (S14).
         if (cluster.Quorum is { TwoNode: true, Waits: false })
             yield return new(
                 "fence-loop", "quorum", "wait-for-all",
@@ -65,6 +72,7 @@ internal sealed record UnsafeSetting(
 
     private static IEnumerable<UnsafeSetting> FindResourceSettings(ClusterConfiguration cluster)
     {
+        // Resources that go on running on a node which this level has fenced. L11 is served-during-faults.
         foreach (var (resource, level) in FencingGap.FindAll(cluster))
             yield return new(
                 "survives-fencing", "resources", Key: null,
@@ -73,6 +81,8 @@ internal sealed record UnsafeSetting(
                 + ", which needs no shared storage",
                 $"fence by power, or let a network device of that level list '{resource.Id}' under 'resources'",
                 [.. DoubleRunInvariants, "L11"]) { Resource = resource.Id };
+
+        // Databases that replicate asynchronously. S14 is no-lost-write.
         foreach (var resource in cluster.Resources.Where(each => each.HasLocalData))
         foreach (var (key, _) in resource.Parameters.Where(IsAsynchronous))
             yield return new(

@@ -18,6 +18,7 @@ internal static class AuditedCommandLine
         // These commands set only Ocf's own options, and never the parameters of an agent.
         var isOcfOption =
             parsed.Tokens is [{ Value: "property" or "constraint" or "quorum" or "node" or "cluster" }, ..];
+        // The words of arguments that accept several values, such as a resource's list of NAME=VALUE settings.
         var settingTokens = parsed.CommandResult.Children.OfType<ArgumentResult>()
             .Where(each => each.Argument.Arity.MaximumNumberOfValues > 1).SelectMany(each => each.Tokens).ToList();
         for (var i = 0; i < parsed.Tokens.Count; i++)
@@ -43,9 +44,10 @@ internal static class AuditedCommandLine
     private static string Redact(string word, bool isOcfOption)
     {
         if (word.Split('=', 2) is not [var name, not "" and var value]) return word;
-        var isShown = isOcfOption && !name.Contains("exec", StringComparison.Ordinal)
-            ? !Secrets.IsSecret(name, value)
-            : Secrets.IsHarmless(name, value);
+        // Ocf's own options are shown unless they look secret. The exception is an "exec" option, whose value is a
+        // command line. It is treated like an agent's parameter, which is shown only if it is known to be harmless.
+        var isShownByDefault = isOcfOption && !name.Contains("exec", StringComparison.Ordinal);
+        var isShown = isShownByDefault ? !Secrets.IsSecret(name, value) : Secrets.IsHarmless(name, value);
         return isShown ? word : $"{name}={Redactor.Hidden}";
     }
 }

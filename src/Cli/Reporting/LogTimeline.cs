@@ -15,6 +15,7 @@ internal static partial class LogTimeline
     {
         var width = logs.Select(each => each.Node.Length).DefaultIfEmpty().Max();
         var readers = logs.Select(each => new StringReader(each.Log)).ToArray();
+        // The queue holds one line of each log, ordered by time and then by the index of the log.
         var nextLines = new PriorityQueue<string, (DateTimeOffset At, int Log)>();
         var merged = new StringBuilder();
         for (var i = 0; i < readers.Length; i++) EnqueueNextLine(i, DateTimeOffset.MinValue);

@@ -22,6 +22,7 @@ internal sealed class Redactor
 
     public string RedactText(string text)
     {
+        // Replace longer secrets first, so that a secret that contains another is hidden as a whole.
         foreach (var secret in _secrets.OrderByDescending(each => each.Length))
             text = text.Replace(secret, Hidden, StringComparison.Ordinal);
         return Secrets.Mask(text, Hidden);
@@ -44,12 +45,14 @@ internal sealed class Redactor
         }
         catch (IOException)
         {
-            // The node has already removed this secret from the output of its agents.
+            // This user cannot read the file. That is harmless, because the node has already removed this secret from
+            // the output of its agents.
         }
     }
 
     /// <summary>
-    /// Adds a secret to those to redact, together with its escaped forms in JSON and in event fields.
+    /// Adds each line of a secret to the texts to redact, together with its escaped forms in JSON and in event fields,
+    /// where double quotes become single ones. Very short lines are skipped.
     /// </summary>
     private void Remember(string secret)
     {

@@ -32,10 +32,12 @@ internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<i
     public string Node { get; private set; } = "";
 
     /// <summary>
-    /// The cluster file in force, or else the one on disk, with its secrets. Null if there is neither.
+    /// The unredacted cluster file, from which the secrets to mask are known. It is the file in force, or else the one
+    /// on disk. Null if there is neither.
     /// </summary>
     public byte[]? ClusterFile { get; private set; }
 
+    /// <summary>Adds the replicated state, the status, and the traces of resources that have failed here.</summary>
     /// <exception cref="RequestRefusedException">The user is no administrator.</exception>
     public async Task AddNodeAsync(string? socket)
     {
@@ -120,7 +122,8 @@ internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<i
         await AddEntriesAsync("resource-history.txt", StateTopic.PrefixOf(ResourceHistory.Key), each => each.Value);
         await AddEntriesAsync("attributes.txt", AttributeName.Prefix, each =>
             $"{each.Key}: {(Secrets.IsSecret(each.Key, each.Value) ? Secrets.MaskText : each.Value)}");
-        // Leave out the entries for applications' keys, because those keys are application data.
+        // Keep the lines that begin with a time ("at="), and the lines about the cluster's own keys. Lines about
+        // applications' keys are left out, because those keys are application data.
         _files["audit.txt"] = string.Concat(
             from entry in await node.State.ListKnownAsync(StateTopic.PrefixOf(Topics.Audit), limit)
             from line in entry.Value.Split('\n')

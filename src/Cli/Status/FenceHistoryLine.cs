@@ -33,6 +33,7 @@ internal static class FenceHistoryLine
     public static string Describe(FenceLine attempt)
     {
         var target = attempt.Target;
+        // The executor is the node that used the fence device. "?" stands for a node that has since been removed.
         var executor = attempt.Executor is "" or "?" ? attempt.Coordinator : attempt.Executor;
         var byWhom = attempt.Device == "" ? $"by {executor}" : $"by {executor}, using {attempt.Device}";
         var outcome = attempt.Outcome switch
@@ -43,6 +44,7 @@ internal static class FenceHistoryLine
             "failed" => $"{target} could not be fenced {byWhom}",
             _ => $"{target} was not confirmed as fenced {byWhom}",
         };
+        // The time is zero if no device has answered. The answer "off" would only repeat the outcome.
         var time = attempt.At == 0 ? "" : $"{FormatTime(attempt.At)} ";
         var answer = attempt.Text is "" or "off" ? "" : $": {attempt.Text}";
         return time + outcome + answer;
@@ -56,6 +58,7 @@ internal static class FenceHistoryLine
         if (!timeField.StartsWith(TimeFieldPrefix, StringComparison.Ordinal)) return entry;
         if (!long.TryParse(
             timeField.AsSpan(TimeFieldPrefix.Length), CultureInfo.InvariantCulture, out var milliseconds)) return entry;
+        // The placeholder is padded, so that the following fields stay aligned.
         var time = milliseconds == 0 ? "(time unknown)     " : FormatTime(milliseconds);
         return $"{time} {rest}";
     }

@@ -71,7 +71,7 @@ internal sealed class ResourceListText(TextWriter writer, IReadOnlyList<WaitSumm
     {
         var indent = new string(' ', 6 + 2 * depth);
         writer.WriteLine(indent + resource.Obstacle);
-        // The first group is that of the row above.
+        // Skip the first group, because the obstacle has just been printed under its row.
         var others = rowsWithSameObstacle.Select(row => row.Resource.Group).Distinct().Skip(1).ToList();
         if (others.Count > 0) writer.WriteLine(indent + FormatSameFor(others));
     }

@@ -11,8 +11,8 @@ internal static class StatusCommand
     private static readonly TimeSpan WatchInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// How long to wait for the forecast of single node failures. A large cluster needs longer after a change; the node
-    /// then keeps computing, so that a later status has the result.
+    /// How long to wait for the survival forecast, which says what services the failure of each node would cost. A
+    /// large cluster needs longer after a change; the node then keeps computing, so that a later status has the result.
     /// </summary>
     private static readonly TimeSpan SurvivalTimeout = TimeSpan.FromMilliseconds(250);
 
@@ -119,8 +119,8 @@ internal static class StatusCommand
     private static bool IsOutputClosed() => Real.Libc.Poll([new() { Descriptor = 1 }], count: 1, milliseconds: 0) > 0;
 
     /// <summary>
-    /// Fetches the status, the attributes if requested, and the survival forecast, which says for each node what
-    /// services its failure would cost. A node of an earlier release cannot give that forecast.
+    /// Fetches the status, the attributes if requested, and the survival forecast. A node of an earlier release cannot
+    /// give that forecast.
     /// </summary>
     private static async Task<ClusterStatus> ReadAsync(string? socket, Form display, CancellationToken stop)
     {

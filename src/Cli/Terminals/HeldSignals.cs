@@ -4,7 +4,7 @@ namespace Ocf.Cli;
 
 /// <summary>
 /// Protects a command that must not end half-way. The command survives the first Ctrl-C and the loss of its terminal.
-/// The second Ctrl-C ends it.
+/// The second Ctrl-C ends it. SIGTERM counts as a Ctrl-C.
 /// </summary>
 internal sealed class HeldSignals : IDisposable
 {

@@ -7,6 +7,11 @@ namespace Ocf.Cli;
 /// <c>ocf transaction</c>: lists and resolves transactions that are undecided, or not yet applied everywhere (paper
 /// 4.3.6).
 /// </summary>
+/// <remarks>
+/// A transaction is "open" until it is decided, and "contradicted" if a store has done the opposite of the decision.
+/// A "superior" is an outside transaction coordinator. The cluster only prepares a transaction that has a superior, and
+/// the transaction is then "in doubt" until the superior decides.
+/// </remarks>
 internal static class TransactionCommand
 {
     public static Command Create(Terminal terminal)
@@ -16,6 +21,7 @@ internal static class TransactionCommand
         decision.AcceptOnlyFromAmong("commit", "rollback");
         return new Command("transaction", "Show transactions over several stores, and end what hangs")
         {
+            // The crash test is implemented by the testbed, so this subcommand is forwarded to it.
             TestbedCommand.Create(
                 terminal, "transaction crash-test", "Crash nodes amid transactions, and judge what is left"),
             ClientCommand.Create("list", "Print open, in-doubt and contradicted transactions", arguments: [],
@@ -38,8 +44,8 @@ internal static class TransactionCommand
                 async (parsed, cluster, stop) =>
                 {
                     var transactionId = parsed.GetRequiredValue(id);
-                    if (!await cluster.Transactions
-                        .ForceAsync(transactionId, parsed.GetValue(decision) == "commit", stop))
+                    var commits = parsed.GetValue(decision) == "commit";
+                    if (!await cluster.Transactions.ForceAsync(transactionId, commits, stop))
                         throw new CommandFailure(
                             ExitCode.Unsatisfied,
                             $"'{transactionId}' waits for no superior: see 'ocf transaction list'");

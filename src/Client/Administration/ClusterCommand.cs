@@ -40,6 +40,7 @@ public sealed record ClusterCommand(OperatorAction Action, string? Resource = nu
         !NoWait,
         Lifetime: Lifetime,
         IsForced: Force,
+        // The request names no incarnation, so a leave applies to whichever incarnation the cluster finds first.
         IsForAnyLife: true,
         IsMove: IsMove);
 

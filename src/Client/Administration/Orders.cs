@@ -133,6 +133,7 @@ public sealed class Orders : IOrders
         var order = await AdaptToEarlierReleaseAsync(command.ToRequest(), cancellation).ConfigureAwait(false);
         var answer = await SendOnceAsync(order, order.Patience, cancellation).ConfigureAwait(false);
         ThrowIfNotDone(answer, mayHaveBeenExecuted: false);
+        // WasSoAlready means that the cluster was already in the requested state, so the command changed nothing.
         var outcome = new CommandOutcome(!answer.WasSoAlready, Status: null, Shortfall: null);
         if (command.NoWait || command.Action == OperatorAction.Leave) return outcome;
         try

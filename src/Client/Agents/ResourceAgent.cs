@@ -67,6 +67,7 @@ public abstract class ResourceAgent(string description, params ResourceParameter
             return 0;
         }
 
+        // Standard is the version of the OCF resource agent API that the calling cluster manager follows.
         if (context.Standard is { Major: not 1 } apiVersion)
             throw new AgentException(
                 AgentError.NotInstalled, $"the manager follows RA API {apiVersion}, and the agent 1.1");
@@ -75,6 +76,8 @@ public abstract class ResourceAgent(string description, params ResourceParameter
         if (action == "monitor") state = await MonitorAsync(context).ConfigureAwait(false);
         else if (actions.TryGetValue(action, out var handler)) await handler(context).ConfigureAwait(false);
         else throw new AgentException(AgentError.Unimplemented, $"the actions are {string.Join(", ", names)}");
+
+        // A promotable agent updates its promotion score after the action. A resource that does not run has none.
         if (this is IPromotableAgent promotable && action != "validate-all")
         {
             var isRunning = action is not ("stop" or "migrate_to") && state != InstanceState.Stopped;

@@ -3,8 +3,8 @@ using Ocf.Groups;
 namespace Ocf.Client;
 
 /// <summary>
-/// A client's membership of a reusable barrier (paper 4.3.5). Entering once before some work and again after it gives a
-/// double barrier.
+/// A client's membership of a reusable barrier (paper 4.3.5). Each member is a "party", and all parties pass together
+/// once all have entered. Entering once before some work and again after it gives a double barrier.
 /// </summary>
 public sealed class ClusterBarrier : IClusterBarrier
 {
@@ -48,7 +48,7 @@ public sealed class ClusterBarrier : IClusterBarrier
         var timeoutMessage = $"the time at the barrier '{_name}' is over" + (nodes == "" ? "" : $"; missing: {nodes}");
         return response.Outcome switch
         {
-            // The party that entered first is the serial one (see BarrierPass.IsSerial).
+            // Exactly one party of each pass is marked as "serial" (BarrierPass.IsSerial): the one that entered first.
             BarrierOutcome.Released =>
                 new BarrierPass(response.Generation, response.Parties[0].Id == response.Party, response.Parties),
             BarrierOutcome.Withdrawn => throw new TimeoutException(timeoutMessage),
@@ -81,7 +81,8 @@ public sealed class ClusterBarrier : IClusterBarrier
     /// </summary>
     private async Task<BarrierTold> WaitAsync(string text, CancellationToken cancellation)
     {
-        // Cancelling the first source starts a withdrawal. The second limits the wait for its confirmation.
+        // Cancelling 'withdrawal' makes this party withdraw. 'confirmationTimeout' then limits the wait for the
+        // cluster's confirmation.
         using var withdrawal = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         using var confirmationTimeout = new CancellationTokenSource();
         var backgroundTasks = new List<Task>();
@@ -90,20 +91,26 @@ public sealed class ClusterBarrier : IClusterBarrier
         try
         {
             var response = await _session
-                .CallAsync<BarrierTold>(enter, confirmationTimeout.Token, HandleFenceRequest, call =>
-                    backgroundTasks.Add(WithdrawWhenCancelledAsync(call)))
+                .CallAsync<BarrierTold>(
+                    enter,
+                    confirmationTimeout.Token,
+                    expectsMore: HandleFenceRequest,
+                    onSent: call => backgroundTasks.Add(WithdrawWhenCancelledAsync(call)))
                 .ConfigureAwait(false);
+            // A refusal to fence does not matter if the barrier has released the parties all the same.
             if (fenceRefusal is null || response.Outcome == BarrierOutcome.Released) return response;
             throw new BarrierBrokenException(fenceRefusal);
         }
         catch (OperationCanceledException)
         {
-            // The party may be a generation ahead without knowing it, so it must not enter again.
+            // The withdrawal was not confirmed, so the barrier may have released this party without its knowledge. The
+            // party could then be one pass ahead, so it must not enter again.
             await DisposeAsync().ConfigureAwait(false);
             throw new OutcomeUnknownException($"the withdrawal from the barrier '{_name}' was not confirmed in time");
         }
         finally
         {
+            // End the background tasks. Cancelling in this order keeps WithdrawWhenCancelledAsync from withdrawing.
             await confirmationTimeout.CancelAsync().ConfigureAwait(false);
             await withdrawal.CancelAsync().ConfigureAwait(false);
             // Ignore the results of fencing, because the barrier itself learns whether the nodes are off.
@@ -113,7 +120,7 @@ public sealed class ClusterBarrier : IClusterBarrier
         async Task WithdrawWhenCancelledAsync(ulong call)
         {
             await Task.Delay(Timeout.Infinite, withdrawal.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            // The deadline is already cancelled if the final response has arrived, so there is nothing to withdraw.
+            // If confirmationTimeout is cancelled, the finally block above has run: there is nothing left to withdraw.
             if (confirmationTimeout.IsCancellationRequested) return;
             confirmationTimeout.CancelAfter(WithdrawalTimeout);
             await _session.CallAsync<WithdrawalTaken>(new WithdrawFromBarrier(call), confirmationTimeout.Token)

@@ -16,6 +16,7 @@ public abstract class AsyncComponent : IComponent
     [ThreadStatic] private static AsyncComponent? _currentComponent;
 
     private Effects? _effects;
+    // The task of RunAsync, which the comments call "the work"; null until the node has started.
     private Task? _work;
     private PendingWait? _wait;
 
@@ -32,7 +33,7 @@ public abstract class AsyncComponent : IComponent
     /// <inheritdoc/>
     public void Step(in Input input, Effects effects)
     {
-        // Clear the context: that of a test framework would resume the method later, on another thread.
+        // Clear the synchronization context. A test framework's context would resume RunAsync later, on another thread.
         var context = SynchronizationContext.Current;
         SynchronizationContext.SetSynchronizationContext(null);
         _currentComponent = this;
@@ -54,7 +55,10 @@ public abstract class AsyncComponent : IComponent
         else if (_wait is null) throw CreateForeignAwaitError();
     }
 
-    /// <summary>The work of one incarnation of the node. A crash ends it at any await, and runs no finally.</summary>
+    /// <summary>
+    /// The component's work for one incarnation of the node. A crash ends it at any await, and runs no <c>finally</c>
+    /// block.
+    /// </summary>
     /// <param name="started">Has the records that earlier incarnations have written.</param>
     protected abstract Task RunAsync(Started started);
 

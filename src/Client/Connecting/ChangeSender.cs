@@ -30,8 +30,9 @@ internal enum SessionScope
 /// </summary>
 /// <remarks>
 /// A session is a random id that the cluster remembers, with a sequence number that grows with each change. A retry
-/// carries the same pair, so the cluster applies it only once. A session is idle when its last change has a definite
-/// result. A change is in doubt when an attempt has got no result, and so may have taken effect.
+/// carries the same pair, so the cluster applies the change only once. A change is <i>in doubt</i> when an attempt got
+/// no result, and so may have taken effect. Once a change has a definite result, its session is <i>idle</i>
+/// (<c>retry.Idle</c>), and can serve another change.
 /// </remarks>
 internal sealed class ChangeSender(INodeLink link, SessionScope scope)
 {
@@ -95,7 +96,7 @@ internal sealed class ChangeSender(INodeLink link, SessionScope scope)
         }
 
         if (unavailable is not null && !retry.IsInDoubt) throw unavailable;
-        // This is "unknown" if the change is in doubt, and otherwise "unavailable".
+        // The time is up. The outcome is "unknown" if the change is in doubt, and otherwise "unavailable".
         return retry.AtTimeout;
     }
 
@@ -113,8 +114,8 @@ internal sealed class ChangeSender(INodeLink link, SessionScope scope)
         }
         finally
         {
-            // Pool the connection only if the change has a definite result, so that no call is open on it. Also require
-            // that it was not the session's first change, because many clients make only one.
+            // Pool the connection only if the session is idle, so that no call is open on the connection. Do not pool
+            // it after the session's first change, because many clients make only one.
             var isWorthPooling = retry.Idle is { Sequence: > 1 };
             if (!isWorthPooling || !_connections.TryReturn(connection)) connection.Dispose();
         }
@@ -130,6 +131,7 @@ internal sealed class ChangeSender(INodeLink link, SessionScope scope)
             var open = new OpenClientSession(IsLocal: scope == SessionScope.Node);
             await connection.SendAsync(open, cancellation).ConfigureAwait(false);
             var response = await connection.ReadAnyAsync(cancellation).ConfigureAwait(false);
+            // The connection has closed or the call was lost, before the change was sent. Retry.
             if (response is null or { Status: ClientStatus.Lost }) return null;
             // A node of an earlier release finds the request invalid, and gets the change without a session.
             var supportsSessions = response.Status != ClientStatus.Invalid;

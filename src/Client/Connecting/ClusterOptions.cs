@@ -9,7 +9,9 @@ public sealed record ClusterOptions
 
     private readonly TimeSpan? _requestTimeout;
 
-    /// <summary>The node's socket; null for that of <c>OCF_SOCKET</c>, or else of the only node here.</summary>
+    /// <summary>
+    /// The path of the node's socket. If null, <c>OCF_SOCKET</c> is used, or else the only node on this machine.
+    /// </summary>
     public string? Socket { get; init; }
 
     /// <summary>

@@ -29,7 +29,7 @@ public sealed class RequestRefusedException(string message) : InvalidOperationEx
     /// <inheritdoc cref="Resources.OrderAnswered.IsWithdrawn"/>
     internal bool IsWithdrawn { get; init; }
 
-    /// <summary>The node does not know the request.</summary>
+    /// <summary>Whether the node refused because it runs an earlier release, which does not know the request.</summary>
     internal bool IsOfEarlierRelease { get; private init; }
 
     internal static RequestRefusedException ByEarlierRelease() =>

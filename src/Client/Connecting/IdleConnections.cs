@@ -1,9 +1,9 @@
 namespace Ocf.Client;
 
 /// <summary>
-/// A pool of connections without an open call. Connecting costs the client and the node more than a change does. Pooled
-/// connections are closed after a short time, because a <see cref="Cluster"/> is never disposed and a node has room for
-/// only a few.
+/// A pool of connections without an open call. It exists because connecting costs the client and the node more than a
+/// write request does. Pooled connections are closed after a short time, because a <see cref="Cluster"/> is never
+/// disposed and a node has room for only a few connections.
 /// </summary>
 internal sealed class IdleConnections(TimeProvider time)
 {
@@ -15,8 +15,8 @@ internal sealed class IdleConnections(TimeProvider time)
     private bool _isTimerSet;
 
     /// <summary>
-    /// Removes and returns a pooled connection, or null. Skips those that the node has closed, because a change sent on
-    /// one would have an unknown outcome.
+    /// Removes and returns a pooled connection, or null if there is none. Discards connections that the node has closed
+    /// or that have unread data, because a write request sent on such a connection would have an unknown outcome.
     /// </summary>
     public Connection? Rent()
     {

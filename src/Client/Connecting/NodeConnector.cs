@@ -37,16 +37,23 @@ internal sealed class NodeConnector(ClusterOptions options, Codec? codec, Dialer
     }
 
     /// <summary>
-    /// How long a call without its own timeout waits for a missing node. By default there is no limit, so that a client
-    /// may start before its node. <see cref="ClusterOptions.ConnectTimeout"/> always sets a limit. A request timeout
-    /// that the user has set is the limit only while the node is not known, because the socket path may then be wrong.
+    /// How long a call without its own timeout waits for a missing node. The first case that applies decides:
+    /// <list type="number">
+    /// <item>If <see cref="ClusterOptions.ConnectTimeout"/> is set, it is the limit.</item>
+    /// <item>
+    /// If the user has set a request timeout and the node is not known, the request timeout is the limit, because the
+    /// socket path may be wrong.
+    /// </item>
+    /// <item>Otherwise there is no limit, so that a client may start before its node.</item>
+    /// </list>
     /// </summary>
     public TimeSpan WaitLimit
     {
         get
         {
             if (options.ConnectTimeout is not null) return QueryLimit;
-            return IsNodeKnown || !options.HasRequestTimeout ? TimeSpan.MaxValue : QueryLimit;
+            var shouldGiveUp = !IsNodeKnown && options.HasRequestTimeout;
+            return shouldGiveUp ? QueryLimit : TimeSpan.MaxValue;
         }
     }
 
@@ -74,9 +81,9 @@ internal sealed class NodeConnector(ClusterOptions options, Codec? codec, Dialer
         ConnectAsync(options.RequestTimeout, cancellation);
 
     /// <summary>
-    /// Opens a connection for a command that has its own timeout. A running node answers when that expires, with the
-    /// reason, so a longer silence means that it is frozen. The connection therefore gets the command's timeout, but
-    /// at least <see cref="MinDefaultSessionTimeout"/>, and never more than the request timeout.
+    /// Opens a connection for a command that has its own timeout. When the command times out, a running node answers
+    /// with the reason. A longer silence therefore means that the node is frozen. So the connection gets the command's
+    /// timeout, but at least <see cref="MinDefaultSessionTimeout"/>, and never more than the request timeout.
     /// </summary>
     public Task<Connection> OpenAsync(TimeSpan timeout, CancellationToken cancellation) =>
         ConnectAsync(Min(options.RequestTimeout, Max(timeout, MinDefaultSessionTimeout)), cancellation);

@@ -4,8 +4,9 @@ using Ocf.Nodes;
 namespace Ocf.Client;
 
 /// <summary>
-/// Distinguishes a frozen node from an idle one by sending it a trivial request. The kernel accepts connections and
-/// requests for both. All connections of a <see cref="Cluster"/> share one probe.
+/// Distinguishes a frozen node from an idle one by sending it a trivial request, the probe. Only an answer can tell the
+/// two apart, because the kernel accepts connections and requests even for a frozen process. All connections of a
+/// <see cref="Cluster"/> share one instance.
 /// </summary>
 internal sealed class NodeProbe(Dialer dial)
 {
@@ -14,7 +15,7 @@ internal sealed class NodeProbe(Dialer dial)
     // The number of probes that ended before their timeout, whether or not they were answered.
     private long _finishedProbes;
 
-    // The value of Progress when the node was last found frozen.
+    // The value of Progress when the node was last found frozen; -1 if that has never happened.
     private long _progressWhenFrozen = -1;
     private bool _isProbing;
 
@@ -44,15 +45,17 @@ internal sealed class NodeProbe(Dialer dial)
         try
         {
             using var connection = await Connection.OpenAsync(dial, path, deadline.Token).ConfigureAwait(false);
-            // Every release refuses call zero at once, whatever its disk, its quorum and the rights of this user.
+            // A running node refuses a request with call number zero at once. That holds for every release, and does
+            // not depend on the node's disk, its quorum or this user's rights. The refusal is the answer that the
+            // probe waits for.
             await connection.SendAsync(new WatchMembership(), deadline.Token, call: 0).ConfigureAwait(false);
             if (await connection.ReadAnyAsync(deadline.Token).ConfigureAwait(false) is not null) OnAnswer();
         }
         catch (Exception fault) when (
             fault is IOException or SocketException or RequestRefusedException or OperationCanceledException)
         {
-            // Only a timeout means frozen. A deleted socket or a lack of descriptors must not break the open
-            // connections.
+            // Ignore the error. Only a timeout shows that the node is frozen. After any other failure, such as a
+            // deleted socket file, the probe counts as progress below, so that the open connections are not closed.
         }
 
         if (!deadline.IsCancellationRequested) Interlocked.Increment(ref _finishedProbes);

@@ -6,6 +6,8 @@ namespace Ocf.Client;
 /// grant a lock.
 /// </summary>
 /// <remarks>
+/// The "reader" is the connection's read loop, which awaits <see cref="WhenReadableAsync"/>. Completing that task runs
+/// the loop on the completing thread. The "transport" watches the socket, and calls back when data has arrived.
 /// Either the transport or the borrower always watches the socket, so the loss of a lock is noticed even without a
 /// request.
 /// </remarks>

@@ -4,9 +4,9 @@ using System.Runtime.InteropServices;
 namespace Ocf.Client;
 
 /// <summary>
-/// A cancellable wait for a socket to become readable. One thread waits for all sockets with epoll. The runtime's own
-/// wait cannot be withdrawn: once a read has had to wait, each event on the socket wakes two threads, even if another
-/// thread reads it.
+/// A cancellable wait for a socket to become readable. One thread waits for all sockets with epoll. The .NET runtime's
+/// own wait is not used, because it cannot be withdrawn: once a read has had to wait, each later event on the socket
+/// wakes two of the runtime's threads, even if another thread reads the data.
 /// </summary>
 internal sealed partial class SocketWatch(SafeHandle socket) : IDisposable
 {
@@ -50,6 +50,7 @@ internal sealed partial class SocketWatch(SafeHandle socket) : IDisposable
             var operation = _registrationId == 0 ? AddOperation : ModifyOperation;
             _registrationId = Interlocked.Increment(ref _lastId);
             if (onReadable is not null) Callbacks[_registrationId] = onReadable;
+            // Without a callback the socket stays registered, but not for readability.
             var events = onReadable is null ? OneShot : Readable | OneShot;
             if (TryControl(operation, events)) return true;
             Callbacks.TryRemove(_registrationId, out _);

@@ -152,9 +152,9 @@ public sealed class Topic : ITopic
             positions.Add(new TopicPlace(openTopic._name, startAfter, openTopic._generation));
         }
 
-        // A reader of new events only starts at the current end of each topic. Those ends were read one after another,
-        // so an event published meanwhile would be delivered for an earlier topic but not for a later one. Skipping
-        // all events up to the current revision gives the topics a common start. Zero skips nothing.
+        // A reader that wants only new events starts at the current end of each topic. The loop above read those ends
+        // one after another, so an event published meanwhile would be delivered for an earlier topic but not for a
+        // later one. Skipping all events up to the current revision gives the topics a common start. Zero skips none.
         var readsOnlyNewEvents = subscription is { After: null, Cursor: "" };
         var startRevision = readsOnlyNewEvents && positions.Count > 1
             ? await _state.GetRevisionAsync(cancellation).ConfigureAwait(false)
@@ -226,8 +226,8 @@ public sealed class Topic : ITopic
     }
 
     /// <summary>
-    /// Repeats <see cref="ExecuteAsync"/> until it has a result. Gives up once the node has answered no request of this
-    /// client for most of its wait limit.
+    /// Repeats <see cref="ExecuteAsync"/> until it has a result. Gives up once the node has been silent, answering no
+    /// request of this client at all, for 90% of the client's <c>WaitLimit</c>.
     /// </summary>
     internal async Task<ulong> ExecuteWithRetryAsync(
         TopicAct operation, string cursor, ulong? number, CancellationToken cancellation)
@@ -247,10 +247,12 @@ public sealed class Topic : ITopic
                 await ClientEnvironment.DelayAsync(RetryDelay, cancellation).ConfigureAwait(false);
                 if (node.AnswerCount != answerCount)
                 {
+                    // The node has answered some request meanwhile, so it is alive. Measure its silence anew.
                     answerCount = node.AnswerCount;
                     silentSince = ClientEnvironment.Timestamp;
                 }
-                // An attempt ends after NodeShare (90%) of its timeout, so give up at that share of the limit.
+                // A single attempt waits only for the fraction NodeShare (90%) of its timeout. The same fraction of
+                // WaitLimit applies here, so this tests whether silence >= NodeShare * WaitLimit.
                 else if (ClientEnvironment.ElapsedSince(silentSince) / ChangeSender.NodeShare >= node.WaitLimit)
                 {
                     if (fault is NodeUnavailableException unavailable) throw unavailable;

@@ -4,18 +4,23 @@ using Ocf.Hosting;
 namespace Ocf.Client;
 
 /// <summary>
-/// A connection to the node that carries a client's memberships in one or several groups. It writes one frame at a
-/// time, and closes when its last membership ends. A shared connection dispatches each answer to its membership, and
-/// never waits for a reader.
+/// A connection to the node that carries a client's memberships in process groups. It writes one frame at a time, and
+/// closes when its last membership ends.
+/// <para>
+/// A call is a numbered request, whose answers carry the same number. A membership is one call (the join) that stays
+/// open. An unshared connection has a single membership, which reads the answers itself. A shared connection has
+/// several, so a background task reads all answers and hands each to its membership, without waiting for a slow one.
+/// </para>
 /// </summary>
 internal sealed class GroupConnection
 {
+    /// <summary>The number of memberships that the node allows on one connection.</summary>
     private const int MaxMemberships = ProgramCalls.OwnRooms;
     private const int AnswersPerYield = 256;
 
     private readonly SemaphoreSlim _writeLock = new(1);
 
-    // Limits the open requests, because the node refuses more open calls, and each membership is a call too.
+    // The node refuses more than MaxOpen open calls. Each membership uses one, and the rest are left for requests.
     private readonly SemaphoreSlim _requestSlots = new(ProgramCalls.MaxOpen - MaxMemberships);
 
     // The membership that receives the answers of each open call, by call number. Used only if shared.
@@ -138,7 +143,8 @@ internal sealed class GroupConnection
         try
         {
             var answersSinceYield = 0;
-            // Stop at call zero: the node could not decode a frame, and no membership can tell whether it was its own.
+            // An answer with call number zero means that the node could not decode a frame. The membership that sent
+            // the frame is unknown, so stop reading, which ends all memberships.
             while (await Connection.ReadAnyAsync(default).ConfigureAwait(false) is { Call: > 0 } response)
             {
                 Dispatch(response);

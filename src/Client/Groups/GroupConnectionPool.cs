@@ -9,7 +9,9 @@ namespace Ocf.Client;
 /// </summary>
 internal sealed class GroupConnectionPool(INodeLink link)
 {
-    /// <summary>How many groups at a time get their own connection, not counting those with a handler.</summary>
+    /// <summary>
+    /// How many groups at a time get their own connection, not counting those that read on a dedicated thread.
+    /// </summary>
     public const int MaxUnshared = 8;
 
     private readonly List<GroupConnection> _connections = [];
@@ -41,11 +43,13 @@ internal sealed class GroupConnectionPool(INodeLink link)
                 !hasDedicatedThread && _connections.Count(candidate => !candidate.IsShared) >= MaxUnshared;
             if (shouldShare)
             {
+                // TryReserve claims room for one more membership. If no connection has room, open another one.
                 var reserved = _connections.FindLast(candidate => candidate.TryReserve());
                 if (reserved is not null) return new GroupMembership(reserved);
             }
 
             var connection = await link.Node.OpenSessionAsync(cancellation).ConfigureAwait(false);
+            // The send buffer must hold a batch of the maximum size for each open request.
             connection.SetSendBufferSize(GroupSender.MaxOpenRequests * ItemsOrdered.Length);
             connection.BlocksOnRead = hasDedicatedThread && !ClientEnvironment.IsSimulated;
             var opened = new GroupConnection(connection, shouldShare);

@@ -3,17 +3,23 @@ using System.Threading.Channels;
 namespace Ocf.Client;
 
 /// <summary>
-/// Buffers the events that a member has not read yet. A full inbox stops the reading of the connection, unless a send
-/// is waiting for its confirmation, which arrives behind the events. The inbox then grows up to a second limit, in
-/// bytes, and finally discards its events rather than block the send.
+/// Buffers the events of a process group that a client has received and the application has not read yet.
 /// </summary>
+/// <remarks>
+/// Events and the confirmations of sends arrive on the same connection, so a full inbox is handled in three stages:
+/// <list type="number">
+/// <item>At <see cref="MaxEvents"/> events, the client stops reading the connection.</item>
+/// <item>If a send waits for its confirmation, reading continues up to a second limit, in bytes.</item>
+/// <item>If no event is removed in time at that limit, the inbox discards all events, so the send can finish.</item>
+/// </list>
+/// </remarks>
 /// <param name="timeout">How long a send waits at the second limit for a reader that makes no progress.</param>
 internal sealed class GroupInbox(TimeSpan timeout)
 {
     private const int MaxEvents = 4096;
 
     /// <summary>
-    /// How long to wait if nobody is reading. A member may just be between two calls that each read one event.
+    /// Replaces the timeout while nobody is reading. It is not zero, as the application may just be between two reads.
     /// </summary>
     private static readonly TimeSpan TimeoutWithoutReader = TimeSpan.FromSeconds(1);
 
@@ -68,6 +74,7 @@ internal sealed class GroupInbox(TimeSpan timeout)
         while (true)
         {
             var wakeUp = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            // Register before checking the conditions, so that a concurrent Wake is not missed.
             Interlocked.Exchange(ref _wakeUp, wakeUp);
             var isSending = sender.HasOpenRequests;
             if (!IsFull) return;

@@ -28,7 +28,8 @@ internal static class GroupListing
     {
         GroupNames.Validate(group);
         using var connection = await link.ConnectAsync(cancellation).ConfigureAwait(false);
-        // Subscribe as a listener. A long member list arrives in several events, and the view event marks its end.
+        // Subscribe as a listener. A long member list arrives in several GroupMembers events, each of which has all the
+        // members so far. The first event of another type, which is the view, marks the end.
         var listenRequest = new JoinGroup(group, Text: "", IsMember: false, WantsViews: true);
         await connection.SendAsync(listenRequest, cancellation).ConfigureAwait(false);
         var reader = new GroupReader(group, skipsOwn: false);

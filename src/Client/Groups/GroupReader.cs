@@ -14,6 +14,9 @@ namespace Ocf.Client;
 /// state is coming, and holds its events back. An existing member, the donor, then sends the state in parts. After the
 /// last part the new member gets the state, followed by the held events.
 /// </remarks>
+/// <param name="group">The name of the group.</param>
+/// <param name="skipsOwn">Whether the client's own messages are left out.</param>
+/// <param name="isMember">False for a client that reads the group's events without being a member.</param>
 internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = true)
 {
     /// <summary>The approximate memory overhead in bytes of an event, or of each member that it lists.</summary>
@@ -126,6 +129,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
 
     private GroupMembers ApplyMemberChange(GroupChanged changed)
     {
+        // Remove the members that are gone, and remember the latest expelled ones.
         var members = _members.ToBuilder();
         var gone = new List<GoneMember>();
         foreach (var (id, reason) in changed.Gone)
@@ -136,6 +140,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
                 _expelled.Enqueue(member);
         while (_expelled.Count > GroupChanged.MaxMembers) _expelled.Dequeue();
 
+        // Add the members that are new to this client, and update the known ones.
         var joined = new List<GroupMember>();
         var existingMembers = new List<GroupMember>();
         foreach (var entry in changed.Joined)
@@ -274,6 +279,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
         ? _expelled.FirstOrDefault(member => member.Call == id)
         : CreateMember(new MemberJoined(id, outsider.Node, Text: "", WasThere: false, outsider.Process));
 
+    /// <summary>Creates a member, whose id has the form <c>NODE.INCARNATION.CALL</c>.</summary>
     private static GroupMember CreateMember(MemberJoined joined) =>
         new($"{joined.Id.Node.Index}.{joined.Id.Life}.{joined.Id.Number}", joined.Node, joined.Text)
         {

@@ -217,6 +217,7 @@ internal sealed class GroupSender(GroupMembership membership, string group, Acti
         var request = new SayInGroup(
             group, membership.Call, Messages: [], guarantee.HasFlag(GroupSend.Safe), isPart,
             guarantee.HasFlag(GroupSend.WithQuorum));
+        // On the wire, Once is the text of the deduplication key, and Life is the incarnation that the key belongs to.
         if (key is not null) request = request with { Once = key.Text, Node = key.Node, Life = key.Incarnation };
         return connection.SendAsync(_frameEncoder.Encode(call, request, Array.ConvertAll(items, item => item.Content)));
     }
@@ -236,8 +237,8 @@ internal sealed class GroupSender(GroupMembership membership, string group, Acti
     };
 
     /// <summary>
-    /// Dequeues as many items as fit into one message between nodes, which has <c>ItemsOrdered.Length</c> bytes. A part
-    /// of a long message ends the batch. A message with a key, and any item that is not a message, is sent alone.
+    /// Dequeues as many items as fit into one message between nodes, whose size limit is <c>ItemsOrdered.Length</c>. A
+    /// part of a long message ends the batch. A message with a key, and any item that is not a message, is sent alone.
     /// </summary>
     private Item[] DequeueBatch()
     {

@@ -28,7 +28,10 @@ public sealed record GroupService(int LargestAtomic, long MaxWaiting, long Waiti
     private static readonly GroupSend ValidFlags =
         Levels.Keys.Aggregate(GroupSend.WithQuorum, (all, flag) => all | flag);
 
-    /// <summary>Returns the flags with which a message is actually sent.</summary>
+    /// <summary>
+    /// Returns the flags with which a message is actually sent. Only <c>Safe</c> and <c>WithQuorum</c> are kept,
+    /// because every weaker guarantee is provided as <c>Agreed</c> (see <see cref="Levels"/>).
+    /// </summary>
     internal static GroupSend GetEffectiveFlags(GroupSend requested) => (requested & ~ValidFlags) == 0
         ? requested & (GroupSend.Safe | GroupSend.WithQuorum)
         : throw new NotSupportedException($"{requested} is no level; there are {string.Join(", ", Levels.Keys)}");

@@ -103,6 +103,7 @@ public sealed class ClusterLocks : LockScope, IClusterLocks
         {
             if (_connection?.TryKeepOpen() == true) return _connection;
             var connection = await Link.Node.OpenSessionAsync(cancellation).ConfigureAwait(false);
+            // Allow a thread that sends a request to take over the connection's pending read.
             connection.LendReader();
             _connection = new LockConnection(connection);
             return _connection;

@@ -7,7 +7,8 @@ namespace Ocf.Client;
 internal sealed class ClusterSemaphore(HoldConnectionPool connections, string name, int limit) : IClusterSemaphore
 {
     /// <summary>
-    /// The timeout of a try without a wait. Even a free permit needs a commit, so the cluster must be given some time.
+    /// The timeout of <see cref="TryAcquireAsync"/> when its wait is zero. Even a free permit needs a commit, so the
+    /// cluster must be given some time.
     /// </summary>
     private static readonly TimeSpan CommitTimeout = TimeSpan.FromSeconds(3);
 
@@ -44,7 +45,8 @@ internal sealed class ClusterSemaphore(HoldConnectionPool connections, string na
         catch (OperationCanceledException)
         {
             cancellation.ThrowIfCancellationRequested();
-            // Connect once more to surface the error, so that a wrong socket path does not look like a busy semaphore.
+            // The timeout has expired. If no node is known to exist here, connect once more so that the connection
+            // error is thrown. Otherwise a wrong socket path would look like a busy semaphore.
             if (!connections.Link.Node.IsNodeKnown)
             {
                 var connection = await connections.Link.ConnectAsync(cancellation).ConfigureAwait(false);

@@ -132,8 +132,8 @@ public sealed class Hold : IHold
             var hold = new Hold(pool, connection, entry.Key);
             try
             {
-                // A failed attempt is retried: a candidate is dropped from the queue while its node is out of the
-                // view, or if the queue is full.
+                // If the hold is not granted, the loop tries again. That happens if the queue of candidates is full, or
+                // if this client was dropped from the queue because its node left the view.
                 if (await hold.TryAcquireAsync(entry, queueTimeout: default, cancellation).ConfigureAwait(false))
                     return hold;
             }
@@ -186,6 +186,7 @@ public sealed class Hold : IHold
             if (answer is HoldTold { State: HoldState.Ended } response
                 && GetPermanentRefusal(request, response.Outcome) is { } why)
                 throw new RequestRefusedException($"'{_key}' cannot be held: {why}");
+            // Only a granted hold has a token above zero.
             if (answer is HoldTold { State: HoldState.Held } held) Token = held.Token;
             return Token > 0;
         }
@@ -197,7 +198,7 @@ public sealed class Hold : IHold
 
     /// <summary>
     /// Waits for the decision until <paramref name="queueTimeout"/> expires. If there is none by then, it withdraws the
-    /// request, and waits until it has left the queue, so that it cannot make the next try fail.
+    /// request, and waits until the request has left the queue. A leftover request could make the next attempt fail.
     /// </summary>
     /// <returns>False if the request was decided in time.</returns>
     private async Task<bool> WithdrawOnTimeoutAsync(CancellationToken queueTimeout, CancellationToken cancellation)
@@ -263,8 +264,10 @@ public sealed class Hold : IHold
                 return;
             }
 
-            // The token is the revision that created this hold's entry, so an entry with another one is a successor's.
-            var isStillPresent = state.Entries.Any(entry => Token == 0 || entry.Created == Token);
+            // The token is the revision that created this hold's entry, so an entry that was created at another
+            // revision belongs to a later holder.
+            var wasNeverGranted = Token == 0;
+            var isStillPresent = state.Entries.Any(entry => wasNeverGranted || entry.Created == Token);
             if (!isStillPresent) gone.TrySetResult();
         }
     }

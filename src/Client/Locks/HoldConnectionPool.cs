@@ -9,6 +9,7 @@ namespace Ocf.Client;
 /// </summary>
 internal sealed class HoldConnectionPool(INodeLink link)
 {
+    // The number of calls that are reserved on each connection.
     private readonly Dictionary<LockConnection, int> _reservedCalls = [];
     private readonly SemaphoreSlim _connectLock = new(1);
 
@@ -41,12 +42,14 @@ internal sealed class HoldConnectionPool(INodeLink link)
         }
     }
 
+    /// <summary>Reserves a call on an open connection that has room. Returns null if there is none.</summary>
     private LockConnection? TryReserve()
     {
         lock (_reservedCalls)
             foreach (var (connection, calls) in _reservedCalls)
             {
                 if (connection.IsClosed) _reservedCalls.Remove(connection);
+            // TryKeepOpen fails for a closed connection, so one that was just removed is skipped too.
                 if (calls == ProgramCalls.MaxOpen || !connection.TryKeepOpen()) continue;
                 _reservedCalls[connection] = calls + 1;
                 return connection;

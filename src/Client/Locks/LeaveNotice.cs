@@ -9,10 +9,16 @@ namespace Ocf.Client;
 /// this object is disposed. Otherwise the node would revoke the lock and the next holder would get it a moment later,
 /// which is too soon for a running command to shut down cleanly. It shares the connection of the lock.
 /// </summary>
+/// <remarks>
+/// The node leaves in steps, and reports each step to the watching clients. In the step <c>Validate</c> a client may
+/// veto the leave. From the step <c>Start</c> on, the leave is certain.
+/// </remarks>
 internal sealed class LeaveNotice(LockConnection connection) : IAsyncDisposable
 {
     private readonly Channel<LeaveStepTold> _validationSteps = Channel.CreateUnbounded<LeaveStepTold>();
     private readonly CancellationTokenSource _leaving = new();
+
+    // The number of the open call on which the node reports the steps.
     private ulong _call;
 
     /// <summary>Cancelled when it is certain that the node leaves.</summary>

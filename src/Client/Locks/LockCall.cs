@@ -15,8 +15,8 @@ internal sealed class LockCall(ulong number, Action<ClientTold?>? listener)
     public ulong Number => number;
 
     /// <summary>
-    /// Whether the request is new in this release. An older node cannot decode it, and refuses it without its call
-    /// number.
+    /// Whether an older node may not know this type of request. Such a node cannot decode the request, so its refusal
+    /// carries no call number.
     /// </summary>
     public bool IsUnknownToOlderNodes { get; init; }
 
@@ -66,6 +66,7 @@ internal sealed class LockCall(ulong number, Action<ClientTold?>? listener)
     /// <summary>Completes the call with null, because the connection has ended.</summary>
     public void Abort()
     {
+        // Complete on the thread pool, so that the client's continuation does not run on the caller's thread.
         if (Receive(response: null)) _ = Task.Run(() => Complete(response: null));
     }
 }

@@ -156,7 +156,8 @@ internal sealed class LockConnection
     {
         while (await nextRead.ConfigureAwait(false) is { } response)
         {
-            // Call zero means that an older node could not decode a request, and so could not read its number.
+            // Find the answer's call. The call number is zero if an older node could not decode the request, and so
+            // could not read its number.
             if (response.Call == 0) response = response with { Call = FindCallUnknownToOlderNodes() };
             LockCall? call;
             lock (_calls)
@@ -166,9 +167,11 @@ internal sealed class LockConnection
             var isFirst = call?.Receive(response) == true;
             nextRead = ReadAsync();
             if (call is null || !isFirst) continue;
-            // Completing the call runs the client's continuation. Leave that to the thread pool if the next answer is
-            // already there, or if this thread may belong to another call that is reading in place. Such a thread may
-            // hold a monitor, or be awaited by that continuation.
+
+            // Completing the call runs the client's continuation, which may block. Leave it to the thread pool in two
+            // cases. If the next answer is already there, the continuation would delay that answer. If another call is
+            // reading in place, this thread may be that caller's: it may hold a C# lock, or the continuation may be
+            // waiting for it.
             if (nextRead.IsCompleted || IsAnotherCallReadingInPlace(call))
             {
                 _ = Task.Run(() => call.Complete(response));

@@ -119,6 +119,7 @@ public abstract class LockScope : ILockScope
     {
         TextLimit.Check(name, LockLimits.Name, "the name of a lock", nameof(name));
         var connection = await ConnectAsync(TimeSpan.Zero, cancellation).ConfigureAwait(false);
+        // The node identifies a lock by the number of the call that acquired it. Zero is the default lockspace.
         var call =
             await connection.SendRequestAsync(new PurgeLocks(Root?.Call ?? 0, name, node, program))
                 .ConfigureAwait(false);
@@ -203,6 +204,7 @@ public abstract class LockScope : ILockScope
             wait = new TimeSpan(Math.Max(1, remaining.Ticks));
         }
 
+        // The node identifies the parent by the number of the call that acquired it. Zero means no parent.
         var request = new TakeLock(
             name, mode, wait, options.Program, options.Owner, (uint)flags, parent?.Call ?? 0, options.Range,
             options.Priority, options.Signal);
@@ -212,8 +214,8 @@ public abstract class LockScope : ILockScope
         var outcome = await hold.AcquireAsync(request, isAdoption ? default : cancellation, clientTimeout)
             .ConfigureAwait(false);
         if (outcome == LockOutcome.Granted) return hold;
-        // The lock was not granted. Throw if the cause is a frozen node or a lost parent. The exception is a request
-        // with an infinite wait and no parent, which the caller retries on a new connection.
+        // The lock was not granted. Throw if the cause is a frozen node or a lost parent. But a frozen node is no error
+        // for a request with an infinite wait and no parent, because the caller retries that on a new connection.
         var isRetried = parent is null && wait < TimeSpan.Zero;
         if (connection.FrozenError is { } why && !isRetried)
             throw new NodeUnavailableException(why);

@@ -31,7 +31,9 @@ public sealed class Lockspace : LockScope, ILockspace
     private protected override HoldConnectionPool HoldConnections { get; }
 
     /// <summary>Closes the lockspace, or releases the locks that this client has in it, or both.</summary>
-    /// <exception cref="RequestRefusedException">The lockspace is to be closed alone, and has such locks.</exception>
+    /// <exception cref="RequestRefusedException">
+    /// The scope is <see cref="ReleaseScope.Alone"/>, and this client still has locks in the lockspace.
+    /// </exception>
     public Task ReleaseAsync(ReleaseScope scope = ReleaseScope.Alone) => _hold.ReleaseAsync(scope);
 
     /// <summary>Closes the lockspace. Persistent locks in it become orphans, and the others are released.</summary>
@@ -56,9 +58,9 @@ public sealed record LockspaceOptions
     public bool IsRestricted { get; init; }
 
     /// <summary>
-    /// Up to 16 nodes that master all locks of the lockspace while at least one of them is a member. A node that is
-    /// named twice gets twice the share. If empty, a lock that only one node uses is mastered there, and any other lock
-    /// by any member.
+    /// Up to 16 nodes that master all locks of the lockspace while at least one of them is a member. A lock's master is
+    /// the node that decides its requests. A node that is named twice masters twice as many locks. If the list is
+    /// empty, a lock that only one node uses is mastered there, and any other lock by any member.
     /// </summary>
     public IReadOnlyList<string> Masters { get; init; } = [];
 }

@@ -21,6 +21,7 @@ public sealed class ClusterLiveness : IClusterLiveness
         using var connection = await _link.ConnectAsync(cancellation).ConfigureAwait(false);
         var peers = new List<PeerEvidence>();
         ClientRequest[] requests = [new GetLiveness(), new WatchRouters()];
+        // Each request on a connection has its own call number, counted from 1.
         foreach (var (index, request) in requests.Index())
         {
             await connection.SendAsync(request, cancellation, call: 1 + (ulong)index).ConfigureAwait(false);
@@ -44,6 +45,7 @@ public sealed class ClusterLiveness : IClusterLiveness
     {
         using var connection = await _link.ConnectAsync(cancellation).ConfigureAwait(false);
         await connection.SendAsync(new WatchLiveness(), cancellation).ConfigureAwait(false);
+        // The first request has the default call number 1, so the second needs another.
         await connection.SendAsync(new WatchRouters(), cancellation, call: 2).ConfigureAwait(false);
         while (await ReadEvidenceAsync(connection, cancellation).ConfigureAwait(false) is { } peers)
             foreach (var peer in peers)

@@ -46,8 +46,8 @@ internal static class MembershipCalls
     }
 
     /// <summary>
-    /// Throws if no node answers within the wait limit. For calls that treat a missing node as one without quorum, and
-    /// so would hide a wrong socket path.
+    /// Throws if no node answers within the client's wait limit. Some calls treat a missing node like one without
+    /// quorum. They call this first, because otherwise a wrong socket path would go unnoticed.
     /// </summary>
     public static Task EnsureNodeAnswersAsync(INodeLink link, CancellationToken cancellation) =>
         link.Node.WaitLimit == TimeSpan.MaxValue

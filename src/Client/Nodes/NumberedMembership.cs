@@ -5,8 +5,8 @@ using Ocf.Events;
 namespace Ocf.Client;
 
 /// <summary>
-/// One element of the cluster-wide sequence of memberships with quorum (paper 4.2.3). It may already have been
-/// superseded when it is read.
+/// One element of the cluster-wide sequence of memberships with quorum. It may already have been superseded when it is
+/// read.
 /// </summary>
 /// <param name="Sequence">
 /// The membership's number, which is the same on all nodes, even after restarts. It is 1 for the membership in which a
@@ -43,6 +43,7 @@ public sealed record NumberedMembership(ulong Sequence, IReadOnlyList<Member> Me
                 var view = views.Current;
                 // Start waiting for the next view now, because its arrival ends the reading for the current one.
                 nextView = views.MoveNextAsync().AsTask();
+                // A view without members means that this node has left or ended. NotPrimary means "no quorum".
                 var outage = view.Members.Count == 0 ? MembershipEvent.Evicted : MembershipEvent.NotPrimary;
                 if (view.IsQuorate)
                 {
@@ -55,6 +56,7 @@ public sealed record NumberedMembership(ulong Sequence, IReadOnlyList<Member> Me
                 }
                 else if (lastReported is { Event: not MembershipEvent.Evicted } && lastReported.Event != outage)
                 {
+                    // Report an outage once, and only after a first membership. An eviction outranks a lost quorum.
                     lastReported = lastReported with { Event = outage };
                     yield return lastReported;
                 }
@@ -77,7 +79,8 @@ public sealed record NumberedMembership(ulong Sequence, IReadOnlyList<Member> Me
         var topic = new Topic(state, Topics.Lives);
         var latestSequence = await topic.ExecuteWithRetryAsync(TopicAct.Open, cursor: "", number: null, cancellation)
             .ConfigureAwait(false);
-        // Compare the sequence too: even with equal members, the others may have continued without this node meanwhile.
+        // After an outage, report that the same membership is restored if nothing has changed. Equal members are not
+        // enough, because the other nodes may have had further memberships meanwhile. So compare the sequence too.
         if (lastReported is { Event: MembershipEvent.NotPrimary or MembershipEvent.Evicted }
             && lastReported.Sequence == latestSequence
             && view.Members.ToHashSet().SetEquals(lastReported.Members))

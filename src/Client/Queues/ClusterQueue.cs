@@ -5,7 +5,7 @@ using Ocf.Groups;
 namespace Ocf.Client;
 
 /// <summary>
-/// A durable queue (paper 4.3.3): clients put messages into it, and each message goes to one of its workers.
+/// A durable queue: clients put messages into it, and each message goes to one of its workers.
 /// </summary>
 public sealed class ClusterQueue : IClusterQueue
 {

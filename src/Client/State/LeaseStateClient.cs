@@ -3,13 +3,14 @@ using Ocf.Groups;
 namespace Ocf.Client;
 
 /// <summary>
-/// Performs the reads and writes for all leased elections of one <see cref="Cluster"/>. Each operation needs a
-/// connection, so their concurrency is limited, and the candidates of one election share one watch for an expired
-/// lease.
+/// Performs the reads and writes of the replicated state for all leased elections of one <see cref="Cluster"/>. In a
+/// leased election, the leader must keep rewriting a renewal entry. The candidates poll that entry, and remove a leader
+/// whose lease has expired. All candidates of one election share one polling loop (a "watch").
 /// </summary>
 internal sealed class LeaseStateClient(INodeLink link, ClusterState state)
 {
-    // Reads and writes have separate limits, so that candidates cannot delay the renewals of leaders.
+    // Each operation needs a connection, so their concurrency is limited. Reads and writes have separate limits, so
+    // that the reads of candidates cannot delay the renewals of leaders.
     private const int MaxConcurrentWrites = 32;
     private const int MaxConcurrentReads = 8;
 
@@ -19,6 +20,7 @@ internal sealed class LeaseStateClient(INodeLink link, ClusterState state)
     // For each election and lease duration: the source that stops its expiry watch, and how many candidates share it.
     private readonly Dictionary<(string, TimeSpan), (CancellationTokenSource End, int Candidates)> _watches = [];
 
+    /// <summary>Counts a candidate. The first candidate of an election starts its watch.</summary>
     public void AddCandidate(string election, TimeSpan duration)
     {
         lock (_watches)
@@ -29,6 +31,7 @@ internal sealed class LeaseStateClient(INodeLink link, ClusterState state)
         }
     }
 
+    /// <summary>Stops counting a candidate. The last candidate of an election stops its watch.</summary>
     public void RemoveCandidate(string election, TimeSpan duration)
     {
         lock (_watches)
@@ -70,8 +73,10 @@ internal sealed class LeaseStateClient(INodeLink link, ClusterState state)
             await Task.Delay(terms.BetweenLooks, link.Time, cancellation).ConfigureAwait(false);
             try
             {
-                if (await TryReadAsync(terms, cancellation).ConfigureAwait(false) is not var (lead, renewal)) continue;
+                var entries = await TryReadAsync(terms, cancellation).ConfigureAwait(false);
+                if (entries is not var (lead, renewal)) continue;
                 var elapsed = link.Time.GetElapsedTime(startedAt);
+                // The result is the change that removes the leader, or null unless the leader's lease has expired.
                 var removal = terms.Look(lead?.Value ?? "", lead?.Revision ?? 0, renewal?.Revision ?? 0, elapsed);
                 if (removal is { } change) await TryChangeAsync(change, cancellation).ConfigureAwait(false);
             }

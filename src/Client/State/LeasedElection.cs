@@ -30,6 +30,7 @@ internal sealed class LeasedElection(
             }
             finally
             {
+                // If the first renewal has failed, give the lead up, and stand for election again.
                 if (!isLeased) await hold.DisposeAsync().ConfigureAwait(false);
             }
         }
@@ -49,7 +50,10 @@ internal sealed class LeasedElection(
         }
     }
 
-    /// <summary>Renews the lease periodically. It ends by cancellation, when the lead is lost or released.</summary>
+    /// <summary>
+    /// Renews the lease periodically. The loop ends when <c>hold.Lost</c> is cancelled, because the lead was lost or
+    /// released. A failed renewal needs no handling: the lead expires locally unless a later renewal succeeds.
+    /// </summary>
     private async Task RunRenewalLoopAsync(Hold hold)
     {
         while (true)

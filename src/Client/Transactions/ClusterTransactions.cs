@@ -11,7 +11,8 @@ namespace Ocf.Client;
 /// <remarks>
 /// A branch is a transaction's work in one store. A prepared branch can no longer fail, and waits for the decision to
 /// commit or roll back. A superior is the coordinator of an outer transaction, of which a transaction here is a branch.
-/// A heuristic outcome is one that a store or an administrator chose without waiting for the decision.
+/// A heuristic outcome is one that a store or an administrator chose without waiting for the decision. A transaction is
+/// "contradicted" if such an outcome differs from the decision.
 /// </remarks>
 public sealed class ClusterTransactions : IClusterTransactions
 {
@@ -139,9 +140,10 @@ public sealed class ClusterTransactions : IClusterTransactions
             foreach (var store in stores)
                 try
                 {
-                    // Recover at once if branches are prepared. Otherwise the only purpose is to let the cluster learn
-                    // that a committed branch is finished, if its client died before reporting that. This can wait.
-                    var needsRecovery = round % RoundsBetweenReports == 0
+                    // Recover at once if branches are prepared. Also recover now and then if none is: a client may have
+                    // died after committing a branch but before reporting that, and the cluster must learn of it.
+                    var isPeriodicReportDue = round % RoundsBetweenReports == 0;
+                    var needsRecovery = isPeriodicReportDue
                         || (await store.ListPreparedAsync(cancellation).ConfigureAwait(false)).Count > 0;
                     if (needsRecovery) await RecoverAsync(store, cancellation).ConfigureAwait(false);
                 }
@@ -176,6 +178,7 @@ public sealed class ClusterTransactions : IClusterTransactions
             var recover = new RecoverBranches(store.Name, [.. reports.Take(TransactionLimits.Branches)]);
             await connection.SendAsync(recover, cancellation, call).ConfigureAwait(false);
             var response = await connection.ReadAsync(cancellation).ConfigureAwait(false);
+            // For this request, the outcome Open means success.
             if (response?.Answer is not TransactionTold { Outcome: TransactionOutcome.Open } answer)
                 throw new NodeUnavailableException(
                     _state.Link.WithSocketPath("the node has no quorum, or does not answer"));
@@ -201,7 +204,7 @@ public sealed class ClusterTransactions : IClusterTransactions
     /// <summary>
     /// Rolls an open transaction back, or forgets its heuristic outcome. Only an administrator may do so.
     /// </summary>
-    /// <returns>False if it is neither open, nor contradicted, nor decided by hand.</returns>
+    /// <returns>False if there is no such transaction, or it is committing or waiting for its superior.</returns>
     public async Task<bool> ResolveAsync(string id, CancellationToken cancellation = default)
     {
         var transactions = await ListAsync(cancellation).ConfigureAwait(false);

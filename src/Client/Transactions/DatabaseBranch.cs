@@ -60,6 +60,7 @@ public sealed class DatabaseBranch : ITransactionBranch
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
+        // Let the store act before an unfinished branch's connection closes, such as to keep a pool from reusing it.
         if (!_hasEnded) await _store.LeaveAsync(Connection).ConfigureAwait(false);
         _hasEnded = true;
         await Connection.DisposeAsync().ConfigureAwait(false);
@@ -80,6 +81,7 @@ public sealed class DatabaseBranch : ITransactionBranch
         _ => false,
     };
 
+    /// <summary>Commits or rolls back the prepared branch. Returns false if its outcome was a different one.</summary>
     private async Task<bool> EndAsync(bool isCommit, CancellationToken cancellation)
     {
         var matchesDecision = await _store.EndAsync(Connection, _name, isCommit, cancellation).ConfigureAwait(false);

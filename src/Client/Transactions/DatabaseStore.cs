@@ -4,7 +4,7 @@ namespace Ocf.Client;
 
 /// <summary>
 /// A database that takes part in transactions through any ADO.NET provider. Each subclass supplies the SQL with which
-/// its kind of database prepares and ends a branch.
+/// its kind of database prepares and ends a branch. A branch is this database's part of a distributed transaction.
 /// </summary>
 /// <param name="name">See <see cref="ITransactionStore.Name"/>.</param>
 /// <param name="source">Opens connections to it, as an <c>NpgsqlDataSource</c> or <c>MySqlDataSource</c> does.</param>

@@ -59,7 +59,7 @@ public sealed class NodeStoreBranch : ITransactionBranch
     /// <inheritdoc/>
     public Task<bool> RollbackAsync(CancellationToken cancellation) => _store.RollbackAsync(_branch, cancellation);
 
-    /// <summary>Does nothing: the store knows nothing of a branch before that is prepared.</summary>
+    /// <summary>Does nothing: the store holds no state for a branch until the branch is prepared.</summary>
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     /// <summary>Sends the reads and writes to the store, which prepares them, or commits them in one phase.</summary>

@@ -35,22 +35,23 @@ public sealed class PostgreSqlStore(string name, DbDataSource source) : Database
     protected internal override async Task<BranchVote> PrepareAsync(
         DbConnection connection, string branch, CancellationToken cancellation)
     {
-        // A branch without a transaction id may still have effects, through NOTIFY or a foreign table. Only PREPARE
-        // detects them all, by failing. But it also fails on a standby and for a reader of foreign tables, which need
-        // no commit.
+        // Decide whether the branch can vote read-only. A branch without a transaction id has written no local table,
+        // but may still have effects through NOTIFY or a foreign table. PREPARE fails for such effects, so it is the
+        // test for them. PREPARE also fails in two harmless cases, which this query detects: on a standby, and in a
+        // read-only transaction that has read a foreign table.
         const string sql = "SELECT pg_current_xact_id_if_assigned()::text, (pg_is_in_recovery() OR "
             + $"current_setting('transaction_read_only')::bool AND {ForeignTableUseSql} = 'read')::text";
         var rows = await connection.QueryAsync(sql, cancellation).ConfigureAwait(false);
-        // The first column is the transaction id, or empty. The second says whether no commit is needed.
-        var row = rows[0];
-        if (row is ["", "true"])
+        var transactionId = rows[0][0];
+        var isHarmlessCase = rows[0] is [_, "true"];
+        if (transactionId == "" && isHarmlessCase)
         {
             await connection.ExecuteAsync("ROLLBACK", cancellation).ConfigureAwait(false);
             return BranchVote.ReadOnly;
         }
 
         await connection.ExecuteAsync($"PREPARE TRANSACTION {Quote(branch)}", cancellation).ConfigureAwait(false);
-        if (row[0] != "") _transactionIds[branch] = row[0];
+        if (transactionId != "") _transactionIds[branch] = transactionId;
         return BranchVote.Prepared;
     }
 
@@ -58,8 +59,8 @@ public sealed class PostgreSqlStore(string name, DbDataSource source) : Database
     protected internal override async Task CommitAtOnceAsync(
         DbConnection connection, string branch, CancellationToken cancellation)
     {
-        // Deferred triggers can raise any SQLSTATE, so they run before COMMIT. This also fails after a statement that
-        // failed, where COMMIT would roll back without an error.
+        // Run the deferred triggers before COMMIT, because they can raise any SQLSTATE. This query also fails if an
+        // earlier statement has failed. COMMIT alone would then roll back without reporting an error.
         const string sql = $"SET CONSTRAINTS ALL IMMEDIATE; SELECT {ForeignTableUseSql}";
         var rows = await connection.QueryBeforeCommitAsync(sql, cancellation).ConfigureAwait(false);
         var foreignUse = rows[0][0];

@@ -22,8 +22,8 @@ internal sealed class ScopeEnlistment(ClusterTransaction transaction) : IPromota
     }
 
     /// <summary>
-    /// Always throws. .NET calls this when another store wants to be prepared by .NET, which would need a separate
-    /// coordinator.
+    /// Always throws. .NET calls this to promote the scope to a distributed transaction, when another resource that
+    /// needs a two-phase commit enlists in the scope. That would need a coordinator other than the cluster.
     /// </summary>
     public byte[] Promote() => throw new TransactionPromotionException(
         "what has to be prepared takes part in the cluster's transaction, by an ITransactionStore");

@@ -4,9 +4,10 @@ using Ocf.Kernel;
 namespace Ocf.Client;
 
 /// <summary>
-/// Presents a cluster as one store of a superior coordinator (paper 4.3.6). Each branch is a whole transaction here,
-/// with stores that the superior does not know. The superior can be this or another cluster, or any other transaction
-/// manager.
+/// Lets the cluster take part in a transaction that another coordinator, the "superior", manages (paper 4.3.6). The
+/// superior sees the cluster as one store, and its share of the transaction as one "branch". Inside the cluster, that
+/// branch is a whole transaction, with stores that the superior does not know. The superior can be this or another
+/// cluster, or any other transaction manager.
 /// </summary>
 public sealed class SubordinateStore : ITransactionStore
 {

@@ -26,6 +26,10 @@ public enum TransactionProgress
 }
 
 /// <summary>Describes a transaction that the cluster has not finished.</summary>
+/// <remarks>
+/// A transaction spans several stores, such as databases, and its part in one store is a "branch". A "subordinate"
+/// transaction is only prepared in this cluster. An outside coordinator, its "superior", decides whether it commits.
+/// </remarks>
 /// <param name="Id">The id of the transaction, which is the prefix of its branch names.</param>
 /// <param name="Progress">The state of the transaction.</param>
 /// <param name="Began">The start time by the clock of the client's node; null if the client did not report it.</param>
@@ -54,6 +58,7 @@ public sealed record TransactionInfo(
     /// <summary>Builds the list of unfinished transactions from their entries in the replicated state.</summary>
     internal static IReadOnlyList<TransactionInfo> ParseEntries(IReadOnlyList<Entry> entries)
     {
+        // The domain is the name that distinguishes this cluster's branches from others in the same store.
         var domain = entries.FirstOrDefault(entry => entry.Key == TransactionEntries.Domain)?.Value ?? "";
         TransactionInfo[] subordinates = [.. ParseSubordinates(entries, domain)];
         var inDoubtIds =
@@ -63,6 +68,8 @@ public sealed record TransactionInfo(
             where entry.Key.StartsWith(TransactionEntries.OpenPrefix, StringComparison.Ordinal)
             let id = TransactionEntries.BranchPrefixOf(domain) + entry.Key[TransactionEntries.OpenPrefix.Length..]
             select Create(id, TransactionProgress.Open, [entry], stores: []);
+
+        // A transaction that is in doubt is listed only as such, even if it has entries under the commit prefix.
         var committing = ParseBranches(entries, TransactionEntries.CommitPrefix, TransactionProgress.Committing)
             .ExceptBy(inDoubtIds, each => each.Id);
         var contradicted =

@@ -44,7 +44,7 @@ public sealed class XaBranch : ITransactionBranch
         _joinedConnections.Add(connection);
         await ChangeAssociationAsync("xa_start", () => connection.StartAsync(_xid, XaStart.Join, cancellation))
             .ConfigureAwait(false);
-        _associations.Add((connection, false));
+        _associations.Add((connection, IsSuspended: false));
         return connection;
     }
 
@@ -52,22 +52,22 @@ public sealed class XaBranch : ITransactionBranch
     /// <exception cref="XaException">The resource manager refuses. The transaction will be rolled back.</exception>
     public async Task SuspendAsync(IXaResource connection, CancellationToken cancellation = default)
     {
-        var index = _associations.IndexOf((connection, false));
+        var index = _associations.IndexOf((connection, IsSuspended: false));
         if (index < 0) throw new InvalidOperationException("the connection does not work for the branch");
         await ChangeAssociationAsync("xa_end", () => connection.EndAsync(_xid, XaEnd.Suspend, cancellation))
             .ConfigureAwait(false);
-        _associations[index] = (connection, true);
+        _associations[index] = (connection, IsSuspended: true);
     }
 
     /// <summary>Resumes the work of a suspended connection in the branch.</summary>
     /// <exception cref="XaException">The resource manager refuses. The transaction will be rolled back.</exception>
     public async Task ResumeAsync(IXaResource connection, CancellationToken cancellation = default)
     {
-        var index = _associations.IndexOf((connection, true));
+        var index = _associations.IndexOf((connection, IsSuspended: true));
         if (index < 0) throw new InvalidOperationException("the connection has not suspended the branch");
         await ChangeAssociationAsync("xa_start", () => connection.StartAsync(_xid, XaStart.Resume, cancellation))
             .ConfigureAwait(false);
-        _associations[index] = (connection, false);
+        _associations[index] = (connection, IsSuspended: false);
     }
 
     /// <inheritdoc/>
@@ -153,7 +153,7 @@ public sealed class XaBranch : ITransactionBranch
         // After a rollback code the branch exists, marked as rollback-only, so it too needs a rollback on disposal.
         _isUnprepared = code == XaCode.Ok || IsRollback(code);
         if (code != XaCode.Ok) throw CreateException("xa_start", code);
-        _associations.Add((Resource, false));
+        _associations.Add((Resource, IsSuspended: false));
     }
 
     /// <summary>Joins, suspends or resumes a connection. If that fails, the branch can only be rolled back.</summary>

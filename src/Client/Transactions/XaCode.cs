@@ -1,6 +1,10 @@
 namespace Ocf.Client;
 
 /// <summary>What a resource manager returns, with the numbers of X/Open XA (C193, chapter 4.5).</summary>
+/// <remarks>
+/// A branch is one resource manager's part of a global transaction. A heuristic outcome means that the resource manager
+/// has ended a branch on its own, without a decision of the transaction manager.
+/// </remarks>
 public enum XaCode
 {
     /// <summary>XA_OK: the call has succeeded.</summary>

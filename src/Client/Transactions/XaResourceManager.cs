@@ -83,6 +83,7 @@ public sealed class XaResourceManager(ITransactionStore store)
 
         try
         {
+            // Dispose of the branch when this block ends.
             await using var closing = branch.ConfigureAwait(false);
             if (!work.IsRollbackOnly) return await finish(branch).ConfigureAwait(false);
             await branch.RollbackAsync(cancellation).ConfigureAwait(false);

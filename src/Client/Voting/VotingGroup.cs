@@ -5,9 +5,10 @@ using Ocf.Kernel;
 namespace Ocf.Client;
 
 /// <summary>
-/// A client's membership in a voting group (paper 4.3.4). Once the node has stopped or lost quorum, all methods throw
-/// an <see cref="OutcomeUnknownException"/>. The client should then join again, which gives it the group's current
-/// state value.
+/// A client's membership in a voting group (paper 4.3.4). The clients of a group vote on proposals, in one or more
+/// phases, and share a short text, the "state value", which a proposal can change. Once the node has stopped or lost
+/// quorum, all methods throw an <see cref="OutcomeUnknownException"/>. The client should then join again, which gives
+/// it the group's current state value.
 /// </summary>
 public sealed class VotingGroup : IVotingGroup
 {

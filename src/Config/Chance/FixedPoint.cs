@@ -65,8 +65,9 @@ internal static class FixedPoint
     }
 
     /// <summary>
-    /// Returns <paramref name="minimum"/> * 2 ^ (log / exponent), which is a draw from a Pareto distribution. The
-    /// result is capped, so that one draw from the tail cannot use up a whole run.
+    /// Returns <paramref name="minimum"/> * 2 ^ (log / exponent), which is a draw from a Pareto distribution if
+    /// <paramref name="log"/> is the <see cref="NegativeBinaryLog"/> of a random number. The result is capped, so that
+    /// one draw from the tail cannot use up a whole run.
     /// </summary>
     public static long Power(long minimum, long log, long exponentThousandths)
     {

@@ -33,10 +33,12 @@ internal readonly struct RandomSource(IChoices choices, string domain, string ow
         DistributionKind.Fixed => span.First.Ticks,
         DistributionKind.Uniform => Between(span.First.Ticks, span.Second.Ticks),
         DistributionKind.Normal =>
+            // First is the mean, and Second is the standard deviation.
             Math.Max(0, span.First.Ticks + DrawStandardNormal() * span.Second.Ticks / FixedPointOne),
         DistributionKind.Exponential =>
+            // First is the mean. For a uniform fraction u, the duration is mean * -ln(u).
             span.First.Ticks * FixedPoint.NegativeNaturalLog(DrawNonZeroFraction()) / FixedPointOne,
-        // Pareto.
+        // Pareto. First is the minimum. For a uniform fraction u, the duration is minimum * 2^(-log2(u) / shape).
         _ => FixedPoint.Power(
             span.First.Ticks, FixedPoint.NegativeBinaryLog(DrawNonZeroFraction()), span.ShapeThousandths),
     };

@@ -21,6 +21,7 @@ public static class StableHash
     {
         unchecked
         {
+            // The constants are large odd multipliers and an offset. They have no meaning beyond scrambling the bits.
             hash ^= BitOperations.RotateLeft(value * 0x9e3779b97f4a7c15, 31) * 0xbf58476d1ce4e5b9;
             return (BitOperations.RotateLeft(hash, 27) + 0x94d049bb133111eb) * 0x9fb21c651e98df25;
         }

@@ -48,8 +48,8 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
         var (devices, topology) = ReadFencing(cluster, names, properties, quorum, timing);
         var (groups, constraints) = ReadResources(cluster, names, properties);
         var plugins = options.ReadPlugins(cluster.Get("plugins"), out var mayLoadPlugins);
-        // Finish reports every key that was not asked for. So get these two now, and parse them further below, because
-        // that needs the configuration.
+        // cluster.Finish() reports every key that was not fetched as unknown. So fetch 'components' and 'tickets' now,
+        // although they can be parsed only once the configuration exists.
         var components = cluster.Get("components");
         var tickets = cluster.Get("tickets");
         var alerts = new AlertsText(values).Read(cluster.Get("alerts"));
@@ -124,7 +124,7 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
         sets.ReadTemplates(cluster.Get("templates"));
         var resources = new ResourcesReader(values, names, properties, sets);
         var groups = resources.Read(cluster.Get("resources"));
-        // Both options lock a resource's placement in the replicated state, which needs quorum.
+        // 'shutdown-lock' and 'stop_only' each lock a resource's placement in the replicated state, which needs quorum.
         var hasLocks = properties.ShutdownLock
             || groups.Any(group => group.MultipleActive == MultipleActivePolicy.StopOnly);
         if (hasLocks && properties.NoQuorumPolicy == NoQuorumPolicy.Ignore)

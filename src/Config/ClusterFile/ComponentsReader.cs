@@ -28,6 +28,7 @@ internal sealed class ComponentsReader(
         foreach (var kind in extraComponents) _componentsByRole.Add(kind.Role, kind);
         if (values.Mapping(node, "'components'") is not { } mapping) return [.. _componentsByRole.Values];
         var defaultComponents = Composition.For(configuration);
+        // A default component is left out of the result, even if the file names it.
         foreach (var (role, name) in mapping.Mapping.Entries)
             if (ResolveComponent(role, name) is { } kind && !defaultComponents.Contains(kind))
                 _componentsByRole[kind.Role] = kind;
@@ -44,9 +45,11 @@ internal sealed class ComponentsReader(
         if (configuration.Plugins is { } plugins
             && node is YamlScalar name
             && !kinds.Exists(kind => kind.Name == name.Value))
-            return mayLoadPlugins
-                ? LoadPlugin(new PluginUniverse(plugins.Folder, plugins.Licenses), role.Value, name)
-                : null;
+        {
+            if (!mayLoadPlugins) return null;
+            return LoadPlugin(new PluginUniverse(plugins.Folder, plugins.Licenses), role.Value, name);
+        }
+
         if (kinds.Count == 0)
         {
             var roles = Composition.Kinds.Concat(extraComponents).Select(kind => kind.Role).Distinct().ToList();
@@ -58,6 +61,7 @@ internal sealed class ComponentsReader(
             return null;
         }
 
+        // Word picks the kind with the given name, and reports an error if there is none.
         var kind = values.Word(node, $"'{role.Value}'", null, [.. kinds.Select(each => (each.Name, each))]);
         if (kind?.Refuses(configuration) is { } reason)
             values.Diagnostics.Error(node.Place, Codes.BadCluster, $"this cluster cannot run '{kind}': {reason}");

@@ -116,9 +116,11 @@ internal sealed class ConstraintsReader(
         // In "A with B", A is the dependent, which is placed according to B, the primary.
         var dependents = _subjects.ReadForRelation(text, phrases[0], Subject.RoleWords);
         var primaries = _subjects.ReadForRelation(text, phrases[1], Subject.RoleWords);
-        // A positive colocation with every instance of a globally unique clone would pull them all onto one node. With
-        // a role, as in "promoted db", one subject represents the whole clone instead, which is allowed.
+        // A positive colocation with every instance of a globally unique clone would pull them all onto one node, so it
+        // is an error. It is allowed with a role, as in "vip with promoted db": a single subject then stands for the
+        // whole clone, and has RepresentedClone set.
         var attractsToEachPrimary = score > 0 && primaries.Exists(each => each.RepresentedClone is null);
+        // The last word of a phrase is the resource's name. A role may come before it.
         var primaryWords = phrases[1];
         if (attractsToEachPrimary && _subjects.FindUniqueClone(primaryWords[^1]) is { } clone)
             _subjects.ReportInvalid(text, $"the instances of '{clone}' differ, so name one, such as '{clone}-0'");
@@ -168,6 +170,7 @@ internal sealed class ConstraintsReader(
             return;
         }
 
+        // In "a then b then c", each of the three phrases is a step, which may stand for several resources.
         var steps = phrases.Select(part => _subjects.ReadForRelation(text, part, Actions)).Where(set => set.Count > 0)
             .ToList();
         // Order every resource of a step before every resource of the next step.

@@ -32,6 +32,7 @@ public sealed class DeviceModels
                 if (values.Scalar(device.Require("agent"), "'agent'") is not { } agent) continue;
                 if (!models._models.TryAdd(agent.Value, FencingReader.ReadModel(values, device)))
                     values.Diagnostics.Error(agent.Place, Codes.DuplicateName, $"'{agent.Value}' is listed twice");
+                // Finish reports the keys that nobody has read.
                 device.Finish();
             }
 

@@ -30,9 +30,9 @@ internal sealed class LocationReader(ValueReader values, GroupIndex groups, Subj
         var words = text.Value.Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var ifIndex = Array.IndexOf(words, "if");
         List<LocationConstraint> constraints = [];
-        // The first branch reads "A on NODE", and the second "A if RULE". The others explain why neither has matched.
         if (ifIndex < 0 && scoreAttribute is null && words is [.. var subjectWords, "on", var nodeName])
         {
+            // The form "A on NODE". A subject is a resource with an optional role, and each gets its own constraint.
             if (nodes.Find(nodeName, text.Place) is { } found)
                 constraints = subjects.Read(text, subjectWords, Subject.RoleWords).ConvertAll(
                     subject => CreateForNode(subject, nodes.NameOf(found), score, discovery));
@@ -40,8 +40,9 @@ internal sealed class LocationReader(ValueReader values, GroupIndex groups, Subj
         else if (ifIndex >= 0 && RuleText.Read(words.AsSpan(ifIndex + 1)) is { } rule
             && RuleText.Write(rule) is { } ruleText)
         {
-            rule =
-                rule with { Score = score, ScoreAttribute = values.Scalar(scoreAttribute, "'score-attribute'")?.Value };
+            // The form "A if RULE". The rule carries the score, and is written back as text to name the constraint.
+            var scoreAttributeName = values.Scalar(scoreAttribute, "'score-attribute'")?.Value;
+            rule = rule with { Score = score, ScoreAttribute = scoreAttributeName };
             constraints =
                 subjects.Read(text, words[..ifIndex], Subject.RoleWords).ConvertAll(subject => new LocationConstraint(
                     $"{subject} if {ruleText}", [subject.Id], Node: null, Score: 0, subject.Role, discovery, [rule]));

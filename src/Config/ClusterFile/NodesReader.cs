@@ -146,6 +146,7 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
         var attributes = NodeAttributesText.Read(values, node.Get("attributes"), name.Value);
         node.MarkUnsupported("disk");
         node.Finish();
+        // A node without an address has no port either.
         return new NodeEntry(name.Value, name.Place, votes, addresses.Count == 0 ? 0 : port, clock)
         {
             Addresses = addresses,

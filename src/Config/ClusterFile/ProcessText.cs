@@ -18,7 +18,7 @@ internal static class ProcessText
             Limits = [.. ReadLimits(values, mapping.Get("limits"))],
         };
         mapping.Finish();
-        // An agent of the form CLASS:NAME, such as systemd:nginx, is a system service.
+        // An agent of the form CLASS:NAME, such as systemd:nginx, is a system service unless the class is "ocf".
         if (options.User != "" && agent is YamlScalar name && name.Value.Split(':') is [not "ocf", _])
             values.Diagnostics.Error(
                 mapping.Mapping.Place, Codes.Contradiction,

@@ -23,6 +23,7 @@ internal sealed class ResourceSets(ValueReader values)
             if (template.Get("template") is { } nested)
                 values.Diagnostics.Error(
                     nested.Place, Codes.Contradiction, "a template cannot have a template; write its settings out");
+            // Store the template without its id, which resources must not inherit. Put with null removes a key.
             if (values.Scalar(template.Require("id"), "'id'") is { } id && TryDeclare(id))
                 _templates.Add(id.Value, template.Mapping.Put("id", null));
         }
@@ -67,10 +68,14 @@ internal sealed class ResourceSets(ValueReader values)
             }
         }
 
+        // No tag or template may have the id of a resource.
         foreach (var (name, set) in _sets.Where(each => resourceIds.Contains(each.Key)))
             values.Diagnostics.Error(set.Place, Codes.DuplicateName, $"'{name}' is the id of a resource already");
     }
 
+    /// <summary>
+    /// Registers an empty set under the id, and reports an invalid name. Returns false if the id is already in use.
+    /// </summary>
     private bool TryDeclare(YamlScalar id)
     {
         if (Names.CheckReferable(id.Value, "tag's or template's id") is { } nameError)

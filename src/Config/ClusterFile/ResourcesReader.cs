@@ -130,6 +130,7 @@ internal sealed class ResourcesReader(
         {
             _groups.Add(instance);
             _nextResourceIndex = instance.Members[^1].Index + 1;
+            // A constraint's subject may have a word for a role, as in "promoted db". This one has none.
             var subject = new Subject(Word: "", instance.Id);
             _optInLocations.AddRange(
                 cloneLocations.Select(
@@ -167,8 +168,9 @@ internal sealed class ResourcesReader(
     private Resource ReadRemainingMeta(MappingReader? meta, Resource resource)
     {
         resource = ResourceOptions.Meta.Read(values, meta, resource);
-        // RestartsWithoutLimit means that a system service has an explicitly unlimited 'migration-threshold'. The agent
-        // is not known yet, so set the flag for any explicit threshold. ReadPrimitive then corrects it.
+        // In the end, RestartsWithoutLimit must be set only for a system service with an explicit, unlimited
+        // 'migration-threshold'. The agent is not known yet, so set the flag for any explicit threshold for now.
+        // ReadPrimitive corrects the flag.
         if (meta?.Mapping.Find("migration-threshold") is not null)
             resource = resource with { RestartsWithoutLimit = true };
         meta?.MarkUnsupported("allow-unhealthy-nodes", "container-attribute-target");
@@ -189,8 +191,8 @@ internal sealed class ResourcesReader(
             Process = ProcessText.Read(values, reader.Get("process"), agent),
             Utilization = UtilizationText.Read(values, reader.Get("utilization")),
         };
-        // FinishMeta has set this flag for any explicit threshold. Now that the agent is known, keep the flag only for
-        // a system service whose threshold is unlimited.
+        // ReadRemainingMeta has set this flag for any explicit threshold. Now that the agent is known, keep the flag
+        // only for a system service whose threshold is unlimited.
         if (resource.RestartsWithoutLimit) resource = resource.WithExplicitThreshold();
         return WatchText.Read(values, reader.Get("watch"), resource);
     }

@@ -35,15 +35,17 @@ internal static class ScopeCheck
         {
             var uncovered =
                 cluster.Resources.ExceptBy(level.Devices.SelectMany(GetCoveredResources), each => each.Index);
-            // A resource that may run on all nodes at once, and has no promoted role, needs no isolation.
+            // Of the resources that no device of the level isolates, one that may run on all nodes at once and has no
+            // promoted role is harmless.
             var atRisk = uncovered.Where(each => each.MaxActive < cluster.AllNodes.Count || each.IsPromotable);
             foreach (var resource in atRisk)
                 yield return $"'{level.Id}' takes too little from {cluster.NameOf(node)}, where '{resource.Id}' would "
                     + $"run on: each level of 'fencing-topology' needs {DescribeRequiredDevice(resource)}";
         }
 
-        // Returns the indexes of the resources that the device isolates. This equals device.Covers, but is faster for
-        // a device that lists thousands of resources: the list is looked up in a hash set, and Covers checks the rest.
+        // Returns the indexes of the resources that the device isolates. Calling device.Covers for each resource would
+        // give the same result, but is slow if the device lists thousands of resources. So look the list up in a hash
+        // set, and let a copy of the device without the list check the other conditions. An empty list allows all.
         IEnumerable<int> GetCoveredResources(FencingDevice device)
         {
             var listed = device.Resources.ToHashSet();

@@ -2,7 +2,9 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Reads scores as Pacemaker writes them: whole numbers, and <c>INFINITY</c> with or without a sign.</summary>
+/// <summary>
+/// Reads and writes scores as Pacemaker does: whole numbers, and <c>INFINITY</c> with or without a sign.
+/// </summary>
 internal static class ScoreText
 {
     public static string Write(int score) => score switch
@@ -12,6 +14,10 @@ internal static class ScoreText
         _ => $"{score}",
     };
 
+    /// <summary>
+    /// Parses a score, or returns <paramref name="otherwise"/> if it is absent or invalid. <paramref name="where"/>
+    /// names the key in error messages.
+    /// </summary>
     public static int Read(ValueReader values, YamlNode? node, string where, int otherwise)
     {
         if (values.Scalar(node, where) is not { } scalar) return otherwise;

@@ -2,7 +2,10 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Scenarios;
 
-/// <summary>A resource in a constraint, with the optional word before it that names a role or an action.</summary>
+/// <summary>
+/// A resource in a constraint, with the optional word before it that names a role or an action. For example,
+/// "promoted db" has the word "promoted" and the id "db". The word is empty if there is none.
+/// </summary>
 internal sealed record Subject(string Word, string Id)
 {
     private static readonly (string Word, Role Role)[] Roles =
@@ -10,14 +13,15 @@ internal sealed record Subject(string Word, string Id)
 
     public static string[] RoleWords { get; } = [.. Roles.Select(role => role.Word)];
 
+    /// <summary>The role that the word names; <c>Unknown</c> if the word is empty or names an action.</summary>
     public Role Role => Roles.FirstOrDefault(role => role.Word == Word).Role;
 
     /// <summary>Whether the word is valid only for a promotable clone.</summary>
     public bool RequiresPromotable => Word is "promoted" or "unpromoted" or "promote" or "demote";
 
     /// <summary>
-    /// The id of the globally unique clone for which this instance stands as a whole, or null if the subject means only
-    /// the resource <see cref="Id"/>.
+    /// The clone's id, if the constraint names a role of a globally unique clone. Such a clone is expanded into
+    /// numbered instances, and <see cref="Id"/> is then instance 0, which stands for the whole clone. Otherwise null.
     /// </summary>
     public string? RepresentedClone { get; init; }
 

@@ -8,12 +8,14 @@ namespace Ocf.Scenarios;
 internal sealed class SubjectReader(ValueReader values, GroupIndex groups, ResourceSets sets)
 {
     /// <summary>
-    /// Reads an id with an optional word from <paramref name="allowedWords"/> before it. The id of a tag, a template or
-    /// a globally unique clone yields one subject for each of its resources. Invalid subjects are reported and skipped.
+    /// Reads <paramref name="words"/>, which are an id with an optional word from <paramref name="allowedWords"/>
+    /// before it. The id of a tag, a template or a globally unique clone yields one subject for each of its resources.
+    /// Invalid subjects are skipped, and reported at <paramref name="text"/>, which is the whole constraint.
     /// </summary>
     public List<Subject> Read(YamlScalar text, string[] words, string[] allowedWords)
     {
         var subjects = new List<Subject>();
+        // Expand a tag or template to its resources, and then a globally unique clone to its instances.
         var ids = sets.Resolve(words.LastOrDefault("")).SelectMany(groups.ExpandInstances).Distinct();
         foreach (var id in ids)
         {
@@ -26,8 +28,8 @@ internal sealed class SubjectReader(ValueReader values, GroupIndex groups, Resou
     }
 
     /// <summary>
-    /// Reads the subjects of a colocation or an order. There, a role of a globally unique clone means whichever
-    /// instance has that role, and the first instance represents the whole clone.
+    /// Reads the subjects of a colocation or an order. There, <c>promoted web</c> for a globally unique clone means
+    /// whichever instance is promoted. So the result has one subject, <c>web-0</c>, which represents the whole clone.
     /// </summary>
     public List<Subject> ReadForRelation(YamlScalar text, string[] words, string[] allowedWords)
     {
@@ -36,12 +38,19 @@ internal sealed class SubjectReader(ValueReader values, GroupIndex groups, Resou
         foreach (var subject in Read(text, words, allowedWords))
         {
             var instance = groups.FindContaining(subject.Id).First().Instance;
-            // Only a promoted or unpromoted role of a clone's instance is special. The constraint must then name the
-            // clone and not an instance, and only instance 0 is kept.
-            if (!subject.RequiresPromotable || instance is not { Owner.Id: var clone }) related.Add(subject);
-            else if (!namedIds.Contains(clone))
+            // Only a subject that gives a promoted or unpromoted role to a clone's instance needs special handling.
+            if (!subject.RequiresPromotable || instance is not { Owner.Id: var clone })
+            {
+                related.Add(subject);
+                continue;
+            }
+
+            // "promoted web" is valid, but "promoted web-1" is not.
+            var isCloneNamed = namedIds.Contains(clone);
+            if (!isCloneNamed)
                 ReportInvalid(text, $"the cluster chooses which instance is promoted; write '{subject.Word} {clone}'");
-            else if (instance.Number == 0) related.Add(subject with { RepresentedClone = clone });
+            else if (instance.Number == 0)
+                related.Add(subject with { RepresentedClone = clone });
         }
 
         return related;

@@ -193,7 +193,10 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
         return (ticket.GetRestartGrace(cluster.Timing) + stopTime, slowest);
     }
 
-    /// <summary>Returns the bindings whose resources do not depend on the resource of an earlier binding.</summary>
+    /// <summary>
+    /// Returns the bindings in order, but skips each binding whose resource has already appeared, or depends on the
+    /// resource of an earlier binding.
+    /// </summary>
     private static IEnumerable<TicketBinding> SkipDependents(
         IEnumerable<TicketBinding> bindings, ClusterConfiguration cluster)
     {

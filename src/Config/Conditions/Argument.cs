@@ -12,8 +12,9 @@ internal enum ParameterKind
 }
 
 /// <summary>
-/// A type-checked argument of a function in a condition. For a parameter of nodes, it has the nodes and a quantifier.
-/// For a parameter of resources or of a step, it has their indices. The other properties are unused.
+/// A type-checked argument of a function in a scenario's condition. If the parameter takes nodes, <c>Nodes</c> is the
+/// expression that selects them, and <c>Quantifier</c> says for how many of them the function must hold. If it takes
+/// resources or a step, <c>Indices</c> has their indices. The properties of the other case are unused.
 /// </summary>
 internal readonly record struct Argument(NodesNode Nodes, Quantifier Quantifier, int[] Indices)
 {

@@ -3,7 +3,11 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>A count of which the status of a live cluster may know only lower and upper bounds.</summary>
+/// <summary>
+/// A number in the expression tree of a condition. It is a count for which the status of a live cluster may know only
+/// a lower and an upper bound. <c>Value</c> is null unless the bounds are equal.
+/// </summary>
+/// <remarks>In the names <c>NumberNode</c> and <c>NodesNode</c>, the final "Node" means a node of that tree.</remarks>
 internal sealed class BoundedNumber(CountBounds bounds) : NumberNode
 {
     public override int? Value(in Scope scope) => bounds.Exact;
@@ -11,7 +15,7 @@ internal sealed class BoundedNumber(CountBounds bounds) : NumberNode
     public override CountBounds? Bounds(in Scope scope) => bounds;
 }
 
-/// <summary>The sum of bounded counts over a set of nodes.</summary>
+/// <summary>An expression that sums a bounded count over a set of cluster nodes.</summary>
 internal sealed class BoundedSum(Func<NodeId, CountBounds> getCount, NodesNode nodes) : NumberNode
 {
     public override int? Value(in Scope scope) => Bounds(scope)?.Exact;
@@ -23,7 +27,7 @@ internal sealed class BoundedSum(Func<NodeId, CountBounds> getCount, NodesNode n
         foreach (var node in nodeBounds.Possible)
         {
             var count = getCount(node);
-            // A node that may not be in the set raises only the upper bound.
+            // A node that is only possibly in the set raises the upper bound, but not the lower one.
             sum += nodeBounds.Certain.Contains(node) ? count : count with { Min = 0 };
         }
 
@@ -31,7 +35,7 @@ internal sealed class BoundedSum(Func<NodeId, CountBounds> getCount, NodesNode n
     }
 }
 
-/// <summary>A set of nodes that the status of a live cluster may know only in part.</summary>
+/// <summary>An expression for a set of cluster nodes that the status of a live cluster may know only in part.</summary>
 internal sealed class BoundedNodes(NodeBounds bounds) : NodesNode
 {
     public override NodeSet? Value(in Scope scope) => bounds.Exact;

@@ -14,7 +14,9 @@ public sealed class Condition
     private readonly BooleanNode _root;
     private readonly IReadOnlyList<string> _nodeNames;
 
-    /// <summary>The subexpressions whose values an explanation shows, from left to right.</summary>
+    /// <summary>
+    /// The subexpressions whose values an explanation shows, from left to right, such as <c>active(vip)</c>.
+    /// </summary>
     private readonly List<ConditionNode> _parts = [];
 
     internal Condition(string text, Place place, BooleanNode root, IReadOnlyList<string> nodeNames)
@@ -46,8 +48,10 @@ public sealed class Condition
     /// <summary>The text of the condition, as written in the scenario.</summary>
     public string Text { get; }
 
+    /// <summary>The line of the scenario file at which the condition is written.</summary>
     public int Line { get; }
 
+    /// <summary>The column of the scenario file at which the condition is written.</summary>
     public int Column { get; }
 
     /// <summary>
@@ -65,7 +69,7 @@ public sealed class Condition
 
     /// <summary>
     /// Evaluates and explains a condition that was bound to <see cref="StatusFacts"/>. Such a condition gets its values
-    /// from a status snapshot and reads no <c>IFacts</c>, so an empty scope is passed.
+    /// from a status snapshot. It reads no <c>IFacts</c>, so its scope (the facts and the loop node) is left empty.
     /// </summary>
     internal (bool? Holds, string Explanation) Evaluate() => (_root.Holds(default), Explain(default(Scope)));
 

@@ -11,8 +11,10 @@ internal sealed class ConditionNames(
 
     public NodeSet AllNodes => cluster.AllNodes;
 
+    /// <summary>The names of the configured nodes.</summary>
     public IReadOnlyList<string> Nodes { get; } = [.. cluster.Names];
 
+    /// <summary>The names indexed by node number. Unlike <see cref="Nodes"/>, it includes unused numbers.</summary>
     public IReadOnlyList<string> NodesByNumber { get; } = [.. cluster.Nodes.Select(node => node.Name)];
 
     public IReadOnlyList<string> Resources { get; } =

@@ -3,9 +3,13 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// A word (<c>dc</c>) or a function (<c>active(vip)</c>) that a condition can use. A function of resources accepts a
-/// group's id for all its members. A fact's value is null if it cannot be known.
+/// A term that a condition on the cluster can use: a word such as <c>dc</c>, or a function such as <c>active(vip)</c>.
+/// A function of resources accepts a group's id for all its members. A fact's value is null if it cannot be known.
 /// </summary>
+/// <remarks>
+/// Each factory method is named after the arguments that the fact has in a condition. Its last parameter is a callback
+/// that computes the fact's value from <see cref="IFacts"/>, the observed state of the cluster.
+/// </remarks>
 public sealed class Fact
 {
     private Fact(
@@ -29,7 +33,6 @@ public sealed class Fact
 
     internal IReadOnlyList<ParameterKind> Parameters { get; }
 
-    /// <summary>The number of required arguments.</summary>
     internal int RequiredArgumentCount { get; }
 
     /// <summary>Builds the expression node from the arguments and the source text.</summary>

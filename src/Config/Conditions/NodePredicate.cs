@@ -20,6 +20,7 @@ internal enum Quantifier
 internal sealed class NodePredicate(Func<IFacts, NodeId, bool?> predicate, Quantifier quantifier, NodesNode nodes)
     : BooleanNode
 {
+    /// <summary>Evaluates the condition. Here and in the predicate's answers, null means unknown.</summary>
     public override bool? Holds(in Scope scope)
     {
         if (nodes.Value(scope) is not { } nodeSet) return HoldsWithinBounds(scope);
@@ -39,8 +40,9 @@ internal sealed class NodePredicate(Func<IFacts, NodeId, bool?> predicate, Quant
     }
 
     /// <summary>
-    /// Evaluates the predicate for a set that is known only by its bounds. The result is false if it fails for a node
-    /// that is certainly in the set, true if it holds for all that may be, and else unknown.
+    /// Evaluates the condition when the set of nodes is not known exactly: some nodes are certainly in it, and more may
+    /// be. The result is false if the predicate fails for a node that is certainly in the set. It is true if the set
+    /// cannot be empty and the predicate holds for every possible node. Otherwise it is unknown.
     /// </summary>
     private bool? HoldsWithinBounds(in Scope scope)
     {

@@ -95,6 +95,7 @@ internal sealed class StatusFacts(ClusterSnapshot snapshot)
     /// </summary>
     private static ClusterConfiguration BuildConfiguration(StatusTold status)
     {
+        // Nodes are indexed by their numbers. A number that no node has keeps the placeholder Gap.
         var nodes = Enumerable.Repeat(NodeConfiguration.Gap, status.Nodes.Max(node => node.Number) + 1).ToArray();
         foreach (var node in status.Nodes)
             nodes[node.Number] = new NodeConfiguration(node.Name) { IsRemote = node.IsRemote };

@@ -1,7 +1,7 @@
 namespace Ocf.Scenarios;
 
-// The Boolean nodes of a condition's expression tree. Holds returns null if the value is unknown. Visit passes on the
-// subexpressions whose values an explanation of the condition shows.
+// The Boolean nodes of a condition's expression tree. Holds evaluates a node, and returns null if its value is unknown.
+// Visit calls the visitor for the subexpressions whose values are shown when the condition is explained to the user.
 
 internal sealed class ConstantBoolean(bool value) : BooleanNode
 {
@@ -57,6 +57,7 @@ internal sealed class ImpliesNode(BooleanNode left, BooleanNode right) : BinaryN
     }
 }
 
+/// <summary>Compares two numbers, each of which may be known only by a lower and an upper bound.</summary>
 internal sealed class CompareNumbers(Comparison comparison, NumberNode left, NumberNode right) : BinaryNode(left, right)
 {
     public override bool? Holds(in Scope scope) =>

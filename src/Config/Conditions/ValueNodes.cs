@@ -2,6 +2,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
+// The nodes of a condition's syntax tree that yield a number (NumberNode) or a set of cluster nodes (NodesNode). A null
+// value means "unknown". The operators + and | propagate null, so one unknown part makes the whole value unknown.
+
+/// <summary>A literal number.</summary>
 internal sealed class ConstantNumber(int value) : NumberNode
 {
     public override int? Value(in Scope scope) => value;
@@ -25,6 +29,7 @@ internal sealed class NodeNumber(Func<IFacts, NodeId, int?> evaluate, NodesNode 
     }
 }
 
+/// <summary>A fixed set of cluster nodes.</summary>
 internal sealed class ConstantNodes(NodeSet nodes) : NodesNode
 {
     public override NodeSet? Value(in Scope scope) => nodes;

@@ -3,6 +3,7 @@ namespace Ocf.Scenarios;
 /// <summary>Suggests Ocf's key for a word that users know from other systems.</summary>
 internal static class Synonyms
 {
+    /// <summary>Returns a sentence to append to an error message; null if there is no hint for the word.</summary>
     public static string? For(string word) => word switch
     {
         "stonith-enabled" => FormatSuggestion("fencing-enabled"),

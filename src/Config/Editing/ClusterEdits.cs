@@ -14,7 +14,8 @@ internal sealed class ClusterEdits(ClusterConfiguration cluster, YamlMapping fil
     private readonly List<string> _validEdits = [];
 
     /// <summary>
-    /// Checks that an edit is valid after the edits checked before, or else by itself. Returns the error, or null.
+    /// Checks an edit, and returns its error or null. The edit is accepted if it is valid after the edits checked
+    /// before, or if it is valid on the original file. Only in the first case do later checks build on it.
     /// </summary>
     public string? Check(string command)
     {
@@ -31,7 +32,8 @@ internal sealed class ClusterEdits(ClusterConfiguration cluster, YamlMapping fil
     /// <param name="commands">The edits, each written as the arguments of <c>ocf</c>.</param>
     public ClusterConfiguration? Apply(IReadOnlyList<string> commands, out string? error)
     {
-        // Plugins and components are not read again. They are copied from the original cluster at the end.
+        // Remove the plugins and components, so that they are not read again. They are copied from the original cluster
+        // at the end.
         var edited = file.Put("plugins", null).Put("components", null);
         foreach (var command in commands)
         {
@@ -40,6 +42,7 @@ internal sealed class ClusterEdits(ClusterConfiguration cluster, YamlMapping fil
             if (error is not null) return null;
         }
 
+        // Write the edited tree as text and read it back, which validates it like any cluster file.
         var result = FileReader.Read(YamlWriter.Write(edited), fileName: "", (root, values) =>
         {
             if (values.Mapping(root, "the cluster") is not { } mapping) return null;
@@ -59,6 +62,7 @@ internal sealed class ClusterEdits(ClusterConfiguration cluster, YamlMapping fil
     /// <summary>Parses a command. Returns null if it is unknown or lacks its arguments.</summary>
     private static FileEdit? Parse(string command) => command.Split(' ', StringSplitOptions.RemoveEmptyEntries) switch
     {
+        // The pattern ".. [_, ..] words" captures the remaining words, of which there must be at least one.
         ["property", "set", .. [_, ..] words] => new SetProperties(words),
         ["constraint", "add", .. [_, ..] words] => new AddConstraint(words),
         ["constraint", "remove", .. [_, ..] words] => new RemoveConstraint(words),
@@ -79,9 +83,13 @@ internal sealed class ClusterEdits(ClusterConfiguration cluster, YamlMapping fil
             : "use 'config: {disable}' or 'unmanage' instead of 'target-role', 'is-managed' and 'maintenance'";
     }
 
-    /// <summary>Returns the properties of a resource that must not change within a scenario.</summary>
+    /// <summary>
+    /// Returns the properties of a resource that must not change within a scenario: its id, its clone options, and its
+    /// parameters if it is an instance of a globally unique clone.
+    /// </summary>
     private static (string, CloneOptions?, string) IdentityOf(Resource resource) =>
         (resource.Id, resource.CloneOptions, resource.Instance is null ? "" : string.Join(' ', resource.Parameters));
 
+    /// <summary>Returns whether the file wants the group to run, and whether the cluster may manage it.</summary>
     private static (bool, bool) ManagementStateOf(ResourceGroup group) => (group.Started, group.IsLookedAfter);
 }

@@ -59,7 +59,7 @@ public static class ClusterList
     /// <summary>Passes every value that may be a secret through <paramref name="replace"/>, to mask it.</summary>
     internal static YamlMapping WithParameters(YamlMapping file, Func<string, string, string> replace)
     {
-        // In the local functions, isParameter is true anywhere below a key whose values may be secrets.
+        // The Boolean parameter of the local functions is true anywhere below a key whose values may be secrets.
         return ReplaceInMapping(WithoutExtensionKeys(file), isParameter: false);
 
         // Drop the top-level "x-" keys, which only hold YAML anchors. A secret there has no key that would reveal it.

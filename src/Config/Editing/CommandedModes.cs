@@ -24,8 +24,8 @@ internal static class CommandedModes
     }
 
     /// <summary>
-    /// Returns a new file with each mode added that a command has switched on in the running file, unless the new file
-    /// sets or marks that mode itself.
+    /// Returns the new file with the modes added that commands have switched on in the running file. A mode that the
+    /// new file sets or marks itself is left as it is.
     /// </summary>
     public static string PreserveModes(string runningFile, string file)
     {

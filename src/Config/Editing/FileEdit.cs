@@ -6,7 +6,10 @@ namespace Ocf.Scenarios;
 /// </summary>
 public abstract record FileEdit
 {
-    /// <summary>Returns the text of the changed file, or null with the reason in <c>fault</c>.</summary>
+    /// <summary>
+    /// Returns the text of the changed file, or null with the reason in <paramref name="fault"/>. If the edit changes
+    /// nothing, it returns the original text.
+    /// </summary>
     /// <param name="text">A file without errors.</param>
     public string? Change(string text, out EditFault? fault)
     {
@@ -23,7 +26,9 @@ public abstract record FileEdit
         return ReferenceEquals(changed, file) ? text : FormatPreservingWriter.Write(text, file, changed);
     }
 
-    /// <summary>Notes for the administrator about the last change, such as that a timeout is shared.</summary>
+    /// <summary>
+    /// Notes for the administrator about the last application of this edit, such as that the changed timeout is shared.
+    /// </summary>
     internal virtual IReadOnlyList<string> Notes => [];
 
     /// <summary>Applies the edit to the YAML tree. Returns the error, or null on success.</summary>

@@ -17,6 +17,8 @@ internal sealed class FormatPreservingWriter
 
     private FormatPreservingWriter(string text) => _originalLines = text.Split('\n');
 
+    /// <summary>Returns the text of the edited tree, in the format of the original text where possible.</summary>
+    /// <param name="text">The original text.</param>
     /// <param name="file">The tree that was parsed from the text.</param>
     /// <param name="changed">The edited tree, which consists of parts of <paramref name="file"/> and new parts.</param>
     public static string Write(string text, YamlMapping file, YamlMapping changed)
@@ -50,6 +52,7 @@ internal sealed class FormatPreservingWriter
         while (IsComment(endOfParts - 1) || _originalLines[endOfParts - 1].Trim() == "") endOfParts--;
         // Comments above a dash belong to the whole item, and not to its first key.
         if (dashPrefix != "") partStarts[0] = parts[0].Place.Line - 1;
+
         CopyLines(start, partStarts[0]);
         var outputStart = _outputLines.Count;
         foreach (var part in PartsOf(changed))

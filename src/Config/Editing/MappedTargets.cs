@@ -3,9 +3,9 @@ using Ocf.Configuration;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Keeps the <c>targets</c> of a fence device in step with its <c>pcmk_host_map</c>. As in Pacemaker, the map defines
-/// the targets unless a list overrides it, so targets that equal the mapped nodes are derived again after each change.
-/// The map may name machines that are not nodes yet.
+/// Keeps the <c>targets</c> of a fence device in step with its <c>pcmk_host_map</c> when the cluster file is edited.
+/// For example, the map <c>n1:1;n2:2</c> gives the targets n1 and n2. Targets that differ from the mapped nodes were
+/// chosen by the operator, and override the map as in Pacemaker. The map may name machines that are not nodes yet.
 /// </summary>
 internal static class MappedTargets
 {
@@ -17,13 +17,14 @@ internal static class MappedTargets
         var mappedNames = GetMappedNames(device);
         if (hasNewTargets || mappedNames.Length == 0 || mappedNames.SequenceEqual(GetMappedNames(previous)))
             return device;
-        if (DeviceTree.TargetsOf(device).Length > 0 && !TargetsMatchMap(previous, nodes)) return device;
+        var hasCustomTargets = DeviceTree.TargetsOf(device).Length > 0 && !TargetsMatchMap(previous, nodes);
+        if (hasCustomTargets) return device;
         // A map that names no node has a typo. Use its names anyway, so that the file's validation reports them.
         var mappedNodes = Array.FindAll(mappedNames, name => nodes.Any(node => NodeName.Same(node, name)));
         return device.Put("targets", MappingBuilder.Words(mappedNodes.Length > 0 ? mappedNodes : mappedNames));
     }
 
-    /// <summary>Returns the device with a new node among its targets, if the map defines them and names it.</summary>
+    /// <summary>Adds a new node to the device's targets, if they follow the map and the map names that node.</summary>
     /// <param name="nodes">The names of the cluster's nodes before the addition.</param>
     public static YamlMapping WithNode(YamlMapping device, string[] nodes, string added)
     {

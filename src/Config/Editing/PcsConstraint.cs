@@ -6,6 +6,7 @@ namespace Ocf.Scenarios;
 /// <param name="Words">Such as <c>add vip with Promoted db-clone INFINITY</c> or <c>remove vip db</c>.</param>
 internal sealed record PcsConstraint(string Kind, IReadOnlyList<string> Words) : FileEdit
 {
+    /// <summary>Applies the edit to the file. Returns why it is invalid, or null on success.</summary>
     internal override EditFault? Change(ref YamlMapping file)
     {
         string[] ids = [.. ResourceTree.IdsOf(file)];
@@ -25,8 +26,9 @@ internal sealed record PcsConstraint(string Kind, IReadOnlyList<string> Words) :
     }
 
     /// <summary>
-    /// Removes the nodes from the opposite list, because a new score replaces the earlier one for its node. A ban that
-    /// stayed would outweigh any preference.
+    /// Removes the nodes from the resource's opposite location constraint. For example, <c>web prefers n1</c> removes
+    /// <c>web avoids n1</c>. As in pcs, a new score replaces the node's earlier one; otherwise the ban would outweigh
+    /// the preference.
     /// </summary>
     private static void RemoveOpposite(ref YamlMapping file, string id, string oppositeVerb, string[] nodes)
     {

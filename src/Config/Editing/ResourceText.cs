@@ -10,6 +10,7 @@ internal static class ResourceText
     /// null with the reason in <c>fault</c>.
     /// </summary>
     /// <param name="id">The resource's id, or null for the list of all resources.</param>
+    /// <param name="text">The text of the cluster file.</param>
     public static string? Format(string text, string? id, out EditFault? fault)
     {
         fault = null;
@@ -44,6 +45,7 @@ internal static class ResourceText
 /// <param name="OriginalText">The text before it was edited.</param>
 internal sealed record ReplaceResource(string Id, string OriginalText, string EditedText, string FileName) : FileEdit
 {
+    /// <summary>Replaces the resource in the file. Returns why that is impossible, or null on success.</summary>
     internal override EditFault? Change(ref YamlMapping file)
     {
         var parsed =
@@ -52,11 +54,13 @@ internal sealed record ReplaceResource(string Id, string OriginalText, string Ed
         if (parsed.Value is not { } edited || edited.TextOf("id") != Id)
             return EditFault.Misread($"{FileName}: keep 'id: {Id}'; to rename a resource, delete and create it");
         if (ResourceTree.Find(file, Id) is not { } current) return ResourceTree.CreateUnknownResourceFault(file, Id);
-        // There is nothing to do if the text was not edited, or if the file has the edited content already.
+        // There is nothing to do if the original text cannot be parsed or was not edited, or if the file has the edited
+        // content already.
         if (ClusterList.TryParseMapping(OriginalText) is not { } original || original.ContentEquals(edited)
             || current.ContentEquals(edited))
             return null;
-        // The original text came from the writer, so pass the current resource through it too before comparing them.
+        // Detect a concurrent change. The original text was produced by YamlWriter, so write the current resource and
+        // parse it again, to compare like with like.
         var currentReadBack = ClusterList.TryParseMapping(YamlWriter.Write(current));
         var hasChangedMeanwhile = currentReadBack is null || !currentReadBack.ContentEquals(original);
         if (hasChangedMeanwhile)

@@ -38,10 +38,11 @@ internal static class Names
         return Check(name, kindOfName);
     }
 
+    /// <summary>Checks that the slices (feature modules) of a testbed declare each name only once.</summary>
     /// <exception cref="ArgumentException">Two slices of a testbed declare the same name.</exception>
     public static void ThrowIfDuplicate(string kindOfName, IEnumerable<string> names)
     {
-        foreach (var name in names.CountBy(name => name).Where(name => name.Value > 1))
-            throw new ArgumentException($"two slices declare the {kindOfName} {name.Key}");
+        foreach (var duplicate in names.CountBy(name => name).Where(each => each.Value > 1))
+            throw new ArgumentException($"two slices declare the {kindOfName} {duplicate.Key}");
     }
 }

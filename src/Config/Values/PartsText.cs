@@ -15,6 +15,8 @@ internal static class PartsText
         if (ParseUnsignedDecimal(text[..^1]) is not { } percent)
             return $"'{text}' is not a share; write a number before the %, such as 0.5%";
         if (percent > 100) return $"'{text}' is more than 100%";
+
+        // One percent is 10,000 parts per million.
         var millionths = percent * 10_000;
         if (millionths != decimal.Truncate(millionths)) return $"'{text}' is finer than 0.0001%";
         probability = new Probability((int)millionths);

@@ -12,6 +12,7 @@ public static class ClusterFileWriter
     internal static YamlMapping BuildTree(ClusterConfiguration cluster, string keyFile)
     {
         var builder = new MappingBuilder().Add("name", cluster.Name).Add("key-file", keyFile);
+        // The name is already there: it comes first, so that the key file can follow it directly.
         foreach (var (key, value) in ClusterWriter.BuildTree(cluster).Entries)
             if (key.Value != "name")
                 builder.Add(key.Value, value);

@@ -30,6 +30,7 @@ internal sealed class YamlTree
     {
         _source = source;
         _diagnostics = diagnostics;
+        // The parser's own depth limit is higher than MaxDepth, so that CountNode reports deep nesting first.
         _parser = Parser.CreateParser(new StringReader(source.Text), MaxDepth * 2);
     }
 

@@ -6,7 +6,8 @@ namespace Ocf.Changes;
 
 /// <summary>An administrator reads this node's copy of the replicated state, one part after the other.</summary>
 /// <param name="Next">
-/// Zero to begin a backup, which aborts an unfinished one; afterwards the value from the previous answer.
+/// Zero to begin a backup, which aborts an unfinished one; afterwards <see cref="BackupTold.Next"/> of the previous
+/// answer.
 /// </param>
 [Wire(40, 15), Since(3)]
 internal sealed partial record GetBackup(ulong Next) : HostedRequest
@@ -17,8 +18,9 @@ internal sealed partial record GetBackup(ulong Next) : HostedRequest
 }
 
 /// <summary>The answer to a <see cref="GetBackup"/>.</summary>
+/// <param name="Refusal">Why the request is refused; empty if it is not.</param>
 /// <param name="Part">Null if the request is refused.</param>
-/// <param name="Next">What to ask for next; zero after the last part.</param>
+/// <param name="Next">The value to send in the next request; zero after the last part.</param>
 [Wire(40, 16), Since(3)]
 internal sealed partial record BackupTold([Max(2000)] string Refusal, BackupPart? Part = null, ulong Next = 0)
     : ClientAnswer;

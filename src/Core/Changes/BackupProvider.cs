@@ -22,12 +22,14 @@ internal sealed class BackupProvider(ChangeContext context)
     /// <summary>Returns the next part of the backup, or a refusal.</summary>
     public BackupTold GetNextPart(GetBackup request)
     {
+        // A BackupTold that is created from only a text is a refusal.
         if (context.IsRemote) return new("a remote node has no copy of the state: ask on a member");
         if (context.View is not { Level: >= FeatureLevel.ReplicatedState } view)
             return new("this node has no replicated state yet: it has just started, or is at protocol level 1");
         var beginsNewBackup = request.Next == 0;
         if (beginsNewBackup)
         {
+            // Capture the snapshot and the log entries after it now, so that later changes do not affect the backup.
             var (snapshot, entries) = request.Host.Stack.Of<ReplicatedState>().Log;
             var date = request.Host.Date;
             var head =

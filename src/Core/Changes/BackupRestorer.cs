@@ -7,10 +7,13 @@ using Ocf.Nodes;
 namespace Ocf.Changes;
 
 /// <summary>
-/// Builds a node's store from a backup. The new generation is derived from the backup alone, so that nodes restored at
-/// different times agree on it. The cluster's identity is dropped, because the original cluster may still be running,
-/// for example during a drill.
+/// Builds a node's store from a backup. The restored cluster begins a new generation. The generation's number does not
+/// depend on the current time, so that nodes that are restored at different times agree on it.
 /// </summary>
+/// <remarks>
+/// The cluster's identity (the <c>Cluster</c> field of the snapshot and of log entries) is dropped, because the
+/// original cluster may still be running, for example during a drill.
+/// </remarks>
 /// <param name="date">The current time, in seconds since 1970.</param>
 /// <param name="afterEpoch">An epoch that the cluster is known to have reached since the backup; else zero.</param>
 internal sealed class BackupRestorer(IReadOnlyList<BackupPart> backup, long date, ulong afterEpoch = 0)
@@ -20,14 +23,14 @@ internal sealed class BackupRestorer(IReadOnlyList<BackupPart> backup, long date
     private readonly BackupHead _head = backup[0].Head;
 
     /// <summary>
-    /// The revision of the restored cluster file. The restore skips a range of epochs, and the revision skips one
-    /// number for each <see cref="EpochGaps.EpochsPerFileRevision"/> of them.
+    /// The revision number of the restored cluster file. It must exceed any revision that was committed after the
+    /// backup, so it grows by one for every <see cref="EpochGaps.EpochsPerFileRevision"/> epochs that are skipped.
     /// </summary>
     public ulong Revision => _head.Revision + (GenerationEpoch - _head.Epoch) / EpochGaps.EpochsPerFileRevision;
 
     /// <summary>
-    /// The epoch above which the restored cluster's views begin. It grows with the age of the backup, faster than a
-    /// cluster forms views, so the fencing tokens of a second restore from one backup exceed those of the first.
+    /// The epoch above which the restored cluster's views begin. It skips the most views that a cluster could have
+    /// formed since the backup. So if one backup is restored twice, the second restore has the higher fencing tokens.
     /// </summary>
     public ulong Epoch => GenerationEpoch + EpochGaps.MaxViewsWithin(date - _head.Date);
 
@@ -44,7 +47,10 @@ internal sealed class BackupRestorer(IReadOnlyList<BackupPart> backup, long date
         }
     }
 
-    /// <summary>The epoch that gives the new generation its number. It does not depend on the current time.</summary>
+    /// <summary>
+    /// The epoch that gives the new generation its number: the newest known epoch, plus a fixed gap for the views since
+    /// the backup.
+    /// </summary>
     private ulong GenerationEpoch => Math.Max(_head.Epoch, afterEpoch) + EpochGaps.Restore;
 
     private IEnumerable<LogEntry> Entries => backup.SelectMany(part => part.Entries);
@@ -69,6 +75,7 @@ internal sealed class BackupRestorer(IReadOnlyList<BackupPart> backup, long date
             new ClusterGeneration(generationNumber, Parent: 0, cluster.MemberNodes, NodeSet.Empty, role));
         if (role == GenerationRole.Joiner) yield break;
 
+        // By this promise, the node joins only views above the restored epoch.
         yield return new PromiseRecord(Epoch, node, LastSeen: [], IsNew: true);
         // Record the protocol level that the backup's contents need. For example, below the level AuditRecords the node
         // would write its next snapshot without the audit records, although the snapshot's digest covers them.
@@ -76,6 +83,8 @@ internal sealed class BackupRestorer(IReadOnlyList<BackupPart> backup, long date
             yield return new LevelRecord(FeatureLevel.AuditRecords);
         else if (_head.Snapshot.Cluster is not null || Entries.Any(entry => entry.Cluster is not null))
             yield return new LevelRecord(FeatureLevel.Identity);
+
+        // In these records, Generation is the number of the snapshot, and unrelated to the cluster's generation.
         yield return new SnapshotRecord(Generation: 1, _head.Snapshot with { Cluster = null });
         foreach (var (index, chunk) in backup.SelectMany(part => part.Pieces).Index())
             yield return new SnapshotPieceRecord(Generation: 1, (ulong)index, chunk);

@@ -11,8 +11,9 @@ namespace Ocf.Changes;
 /// <remarks>
 /// If the revision changes addresses or vital settings (those that all members must share), the view splits into the
 /// lagging nodes and the others, and the side without quorum would be fenced. To avoid that, the nodes of that side
-/// leave beforehand (scenario `a-member-that-cannot-follow-a-change-hands-over`). Each leaving node stops its own
-/// resources, because a coordinator cannot plan for nodes that run different configurations.
+/// leave beforehand. For example, if n1 and n2 apply the revision and n3 cannot, then n3 leaves
+/// (scenario `a-member-that-cannot-follow-a-change-hands-over`). Each leaving node stops its own resources, because a
+/// coordinator cannot plan for nodes that run different configurations.
 /// </remarks>
 internal sealed class ConfigurationSplitHandover(ChangeContext context, RevisionFollower follower)
 {
@@ -60,19 +61,20 @@ internal sealed class ConfigurationSplitHandover(ChangeContext context, Revision
             $"{(isSelfLagging ? "this node" : "a quorum")} cannot run change {follower.NewestRevision} of the "
             + $"configuration, so this "
             + "node stops its resources and leaves", IsError: true));
-        // Do not restart a node that may start alone, because it would fence the others.
+        // The node restarts after leaving, unless it may start alone: it would then fence the others.
         effects.Raise(new LeaveAloneRequired(Restarts: !Authority.MayStartAlone(cluster)));
     }
 
     /// <summary>
-    /// Returns those of the nodes whose heartbeats (<c>Connectivity.Said</c>) show other settings than this node's.
-    /// Only vital settings count, unless <paramref name="inAnySetting"/> is true.
+    /// Returns the <paramref name="nodes"/> that this node hears, and whose settings differ from this node's. Only
+    /// vital settings count, unless <paramref name="inAnySetting"/> is true.
     /// </summary>
     private NodeSet FindNodesWithOtherSettings(NodeSet nodes, bool inAnySetting)
     {
         if (Connectivity is not { } connectivity) return NodeSet.Empty;
         var reachable = nodes & connectivity.Hears;
         var ownConfiguration = context.Configuration;
+        // Said holds each peer's last heartbeat, which carries a hash of all of that peer's settings.
         return inAnySetting
             ? reachable.Where(
                 node => connectivity.Said[node.Index].Configuration != SettingList.Of(ownConfiguration).Hash)

@@ -53,6 +53,8 @@ internal sealed class EvidenceWriter(ChangeContext context)
         Finding? failure = null;
         if (error != "")
             failure = call.DropsRevision ? ForeignRevisionFinding.Of($"{revision}", error) : UnwrittenFinding.Of(error);
+
+        // Report only a change: a new or different failure, or the first success after a failure.
         if (failure != Failure)
             effects.Raise(failure is null
                 ? new RevisionProgress("this node has now written the cluster's id beside the cluster file")

@@ -9,6 +9,8 @@ namespace Ocf.Changes;
 /// </summary>
 internal static class FileDrift
 {
+    // Each kind of finding has a code, a text and a remedy. A text continues a sentence that begins with the node's
+    // name. FindingKind.Of takes the values of the placeholders in the order in which they first appear.
     private static readonly FindingKind StartedWithEditedFileFinding = new(
         "started-with-edited-file",
         "has drift: it has started with an edited {file} instead of revision {revision}; {remedy}",

@@ -5,20 +5,28 @@ using Ocf.Nodes;
 namespace Ocf.Changes;
 
 /// <summary>
-/// Decides which history of the cluster this node follows. When a peer presents a descendant of this node's history,
-/// the node either joins it or stands down. When other nodes run the cluster with an unrelated history, the node stands
-/// down unless its own history is in service too. Each such decision is persisted, and takes effect in a new
-/// incarnation.
+/// Decides which history of the cluster this node follows, when it meets a peer with another history. Each decision is
+/// written to disk, and takes effect in a new incarnation.
 /// </summary>
 /// <remarks>
-/// The node's "evidence" is the cluster id and generation number that the machine records beside its cluster file. It
-/// survives the loss of the data directory, and then shows which history the file's revision number belongs to.
+/// There are three cases:
+/// <list type="number">
+/// <item>The peer has a newer generation, after a recovery or restore. This node joins it, or stands down.</item>
+/// <item>Other nodes (rivals) serve an unrelated history. This node stands down, unless its own is served too.</item>
+/// <item>
+/// This node's data directory was emptied, but its cluster file still has a revision number of another history. The
+/// node drops that number, and needs no new incarnation.
+/// </item>
+/// </list>
+/// The last case is detected by the node's "evidence": the cluster id and generation number that the machine records
+/// beside its cluster file, where they survive the loss of the data directory.
 /// </remarks>
 internal sealed class HistorySelector(ChangeContext context)
 {
     private readonly EvidenceWriter _evidenceWriter = new(context);
 
-    // The event that started this incarnation. It has the node's evidence, and in Speaks the supported protocol levels.
+    // The event that started this incarnation. It has the node's evidence, and the range of protocol levels that the
+    // node supports (Speaks).
     private Started _startEvent = new(Incarnation: 0, Records: []);
 
     // Whether the node started with a stored history, or has had quorum as a member since.
@@ -187,12 +195,12 @@ internal sealed class HistorySelector(ChangeContext context)
     private GenerationRole? ChooseRoleIn(ClusterGeneration next)
     {
         if (context.Generation?.Role == GenerationRole.StoodDown) return null;
-        // A restore loses no nodes, whereas a recovery names the nodes that it gives up.
+        // A recovery lists the nodes that it gives up in Lost. A restore gives up none.
         var isRestore = next.Lost.IsEmpty;
         if (isRestore && (_hasHistory || context.IsQuorate)) return null;
         if (!_hasHistory) return GenerationRole.Joiner;
-        // The generation continues this node's state if it was recovered from this node's generation, or if the same
-        // recovery command, run on another survivor, has given it another number.
+        // The new generation continues this node's state if it was recovered from this node's generation. The same
+        // holds if both generations stem from one recovery command, which gave them different numbers on two survivors.
         var continuesOwnState =
             next.Parent == context.GenerationNumber || next.IsFromSameRecoveryAs(context.Generation);
         var isFounder = next.Founders.Contains(context.Self) && continuesOwnState;
@@ -214,9 +222,9 @@ internal sealed class HistorySelector(ChangeContext context)
 
     /// <summary>
     /// Gives way to the history that other nodes run. A node that joined a generation with an empty store has nothing
-    /// to keep, so it switches to that history. Any other member writes a <c>YieldRecord</c> and stands down. It does
-    /// nothing below protocol level <see cref="FeatureLevel.Identity"/>, because its store must then stay readable by
-    /// an older release, which does not know that record.
+    /// to keep, so it switches to that history. Any other member writes a <c>YieldRecord</c> and stands down. Below
+    /// protocol level <see cref="FeatureLevel.Identity"/> such a member does nothing, because its store must stay
+    /// readable by an older release, which does not know that record.
     /// </summary>
     private void YieldToRival(Effects effects)
     {

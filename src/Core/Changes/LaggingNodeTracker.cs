@@ -21,8 +21,8 @@ internal sealed class LaggingNodeTracker(ChangeContext context, RevisionFollower
         "fix that, or see 'ocf config rollback'") { Form = FindingForm.Shared };
 
     /// <summary>
-    /// A file access counts as hung after this time plus one token. The sum is less than the time for which peers
-    /// tolerate a different configuration.
+    /// An access to the cluster file or a key file counts as hung after this time plus one token. The sum is less than
+    /// the time for which peers tolerate a node with a different configuration, so the lag is reported before then.
     /// </summary>
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(4);
 
@@ -70,6 +70,7 @@ internal sealed class LaggingNodeTracker(ChangeContext context, RevisionFollower
     {
         if (follower.PendingFileCallId != _fileCall.Id) _fileCall = (follower.PendingFileCallId, now);
         if (_lagCheckTimerId != 0) return;
+        // The follower applies committed revisions on this node. Its FailureReason is set while it cannot.
         var isIdle = _fileCall.Id == 0 && _lags.Count == 0 && _avoidedNodes.IsEmpty && follower.FailureReason is null;
         if (isIdle) return;
         _lagCheckTimerId = context.NextId();
@@ -95,15 +96,16 @@ internal sealed class LaggingNodeTracker(ChangeContext context, RevisionFollower
         if (peersSupportReports && isOrWasLagging)
             effects.Send(cluster.AllNodes - context.Self, ownReport);
         RecordReport(now, context.Self, ownReport);
-        // Forget the reports that are no longer repeated.
+        // Forget the reports that have not been repeated for a little over two tokens (Timing.Patience).
         _lags.RemoveAll(each => now - each.At > cluster.Timing.Patience);
         if (peersSupportReports) UpdateAvoidedNodes(now, effects);
         return true;
     }
 
     /// <summary>
-    /// Reports which lagging nodes resources should avoid. If all nodes lag, avoidance is suspended for a while. The
-    /// nodes then catch up at slightly different times, and resources should not move to the one that is first.
+    /// Reports which lagging nodes resources should avoid: those that have lagged for a token, while another member has
+    /// the revision. If all nodes lag, avoidance is suspended for a while. The nodes then catch up at slightly
+    /// different times, and resources should not all move to the first node that does.
     /// </summary>
     private void UpdateAvoidedNodes(Instant now, Effects effects)
     {
@@ -123,8 +125,9 @@ internal sealed class LaggingNodeTracker(ChangeContext context, RevisionFollower
     }
 
     /// <summary>
-    /// Whether some member has applied the revision that the lagging node cannot. A member that has reported no failure
-    /// may only be slower, so its heartbeat must show different settings
+    /// Whether some member has applied the revision that the lagging node cannot. It is not enough that a member has
+    /// reported no failure, because it may not have tried the revision yet. Its heartbeat must also show a
+    /// configuration that differs from the lagging node's
     /// (scenario `a-node-hands-over-only-to-one-that-has-the-change`).
     /// </summary>
     private bool HasPeerAhead(NodeId lagging)

@@ -25,6 +25,7 @@ public sealed partial record PreviewChange(
     internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster)
     {
         if (Next is not { } next) return Previewed.CreateRefusal("that is no cluster file");
+        // Host.Stack.Of finds a component of the node that answers. Null steps mean that there is no plan.
         // No plan can be made if the file keeps none of the current members.
         var keepsAnyMember = Host.Stack.Of<IMembership>().View?.Nodes.Overlaps(next.MemberNodes) == true;
         if (!keepsAnyMember) return Previewed.CreateParts(steps: null);

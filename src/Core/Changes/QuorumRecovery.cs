@@ -50,6 +50,7 @@ internal sealed class QuorumRecovery(ChangeContext context, RevisionFollower fol
         ],
     };
 
+    /// <summary>Stores a request and its parsed file. <see cref="Advance"/> then carries the request out.</summary>
     public void Step(in Input input, Effects effects)
     {
         switch (input.Event)
@@ -76,6 +77,8 @@ internal sealed class QuorumRecovery(ChangeContext context, RevisionFollower fol
     public void Advance(Effects effects)
     {
         if (_request is not { } request) return;
+
+        // Wait until this node has finished applying any other configuration change.
         if (follower is not { IsIdleOrAwaitingRemoval: true, RunningFile.Cluster: var running }) return;
         var isDryRun = request.Lost.IsEmpty;
         var isAwaitingParsedFile = !isDryRun && _parsedFile is null;
@@ -155,6 +158,7 @@ internal sealed class QuorumRecovery(ChangeContext context, RevisionFollower fol
             Lost: cluster.MemberNodes - view.Nodes,
             voteless,
             revision,
+            // context.Cluster is the cluster's identity, whose date is needed to estimate the lost nodes' epoch.
             IsUndated: context.Cluster is null);
     }
 
@@ -176,6 +180,7 @@ internal sealed class QuorumRecovery(ChangeContext context, RevisionFollower fol
         if (context.Level >= FeatureLevel.Ancestry)
             _nextGeneration = _nextGeneration with
             {
+                // Append the parent, and drop the oldest ancestors if the list is full.
                 Ancestors =
                     [.. (context.Generation?.Ancestors ?? []).TakeLast(ClusterGeneration.MaxAncestors - 1), parent],
                 Date = request.Host.Date,

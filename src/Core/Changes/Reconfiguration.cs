@@ -14,11 +14,8 @@ namespace Ocf.Changes;
 /// dies, only a procedure that has not begun is withdrawn; everything else continues without the client.
 /// </summary>
 /// <remarks>
-/// This folder changes and recovers the configuration of a cluster. <c>Reconfiguration</c> serves ordinary changes with
-/// the classes of the subfolders, and <c>LaggingNodeTracker</c> tracks the nodes that cannot apply one.
-/// <see cref="QuorumRecovery"/> starts a new generation after quorum is lost, and <see cref="HistorySelector"/> decides
-/// which history a node follows. <c>BackupProvider</c> makes backups, and <see cref="BackupRestorer"/> builds a store
-/// from one.
+/// This class mostly routes events. <see cref="Step"/> passes each event to the helpers in the fields below. It then
+/// calls <c>Advance</c>, which lets the queued changes, procedures and reads proceed as far as they can.
 /// </remarks>
 internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, IRecoveryCheck
 {
@@ -27,11 +24,17 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
     private readonly ChangeContext _context;
     private readonly RemovalGuard _removalGuard;
     private readonly RevisionFollower _follower;
+
+    // Starts a new generation after quorum is lost.
     private readonly QuorumRecovery _recovery;
+
+    // Decides which of the cluster's histories this node follows.
     private readonly HistorySelector _historySelector;
     private readonly BackupProvider _backups;
     private readonly KeyStepRelay _keyRelay;
     private readonly PreflightCheckResponder _preflightResponder;
+
+    // Tracks the nodes that cannot apply a revision.
     private readonly LaggingNodeTracker _lagTracker;
     private readonly ConfigurationSplitHandover _handover;
 
@@ -50,8 +53,9 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
     private readonly ProcedureRequestHandler _procedureRequests;
     private readonly CancellationRequestHandler _cancellationRequests;
 
-    // The waiting requests for the cluster file. The timer is null if the request may not wait for its revision any
-    // longer: it has timed out, its timeout was out of range, or too many requests were waiting.
+    // The waiting requests for the cluster file, each with the id of its timeout timer. A null timer means that the
+    // request must be answered without waiting for its revision: it has timed out, its timeout was out of range, or too
+    // many requests were waiting.
     private readonly List<(long? Timer, GetConfiguration Request)> _pendingReads = [];
 
     // The previews that wait for their file to be parsed, each with the id of that call.
@@ -357,6 +361,9 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
         for (var i = 0; i < parts.Count; i++) effects.Answer(preview.Call, parts[i], isLast: i == parts.Count - 1);
     }
 
+    /// <summary>
+    /// Passes a timer to the follower. If it is the timeout of a read instead, marks that read to be answered at once.
+    /// </summary>
     private void OnFollowerOrReadTimer(long id, Effects effects)
     {
         _follower.OnTimer(id, effects);
@@ -375,19 +382,22 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
             var requestedRevision = read.Request.AtLeast;
             var (runningNumber, text) = _follower.RunningRevision;
             var isBehind = requestedRevision > runningNumber;
-            // An incarnation that could not start with a revision has that revision's number and no text, and runs the
-            // previous file.
+
+            // If this incarnation could not start with the newest revision, RunningRevision has that revision's number
+            // but an empty text, and the node runs the previous file.
             var runsPreviousFile = requestedRevision > 0 && text == "";
             var hasFailed = isBehind ? _follower.HasFailedToApply(requestedRevision) : runsPreviousFile;
             var isOutcomeKnown = _follower.IsIdleOrAwaitingRemoval && (!isBehind || hasFailed);
             var mayWait = read.Timer is not null;
             if (mayWait && !isOutcomeKnown) continue;
+
             var lagReason = "";
             if (isBehind)
                 lagReason = LagReason ?? $"this node has not applied change {requestedRevision} yet";
             else if (hasFailed)
                 lagReason =
                     $"this node cannot run change {runningNumber}, and goes on with the last one; its log says why";
+
             // An empty file is sent as one empty part, so that the call still gets an answer.
             var parts = running.Content.Bytes.ToArray().Chunk(ConfigurationTold.MaxPart).DefaultIfEmpty([]).ToArray();
             foreach (var (i, part) in parts.Index())

@@ -14,14 +14,15 @@ public sealed record AgreedText(ulong Number, string Text)
     public static AgreedText None { get; } = new(Number: 0, Text: "");
 
     /// <summary>
-    /// Whether the node has just learnt of the change, so that the other nodes apply it at about the same time. False
-    /// if the node has found the change on its disk.
+    /// Whether this node has just learnt of the revision, in which case the other nodes are applying it at about the
+    /// same time. False if this node has read the revision from its disk.
     /// </summary>
     public bool IsNew { get; init; }
 
     /// <summary>
-    /// If the node has applied this change, and then started with an edited file: the hash of the votes in the change
-    /// (<see cref="VoteChange"/>). Else zero.
+    /// Zero, unless this node applied the revision and was then started with a hand-edited cluster file. In that case
+    /// it is the hash of the nodes' votes in the revision (see <see cref="VoteChange"/>). A comparison with that hash
+    /// shows whether the edit has changed the votes.
     /// </summary>
     internal ulong VotesBeforeEdit { get; init; }
 }

@@ -19,7 +19,7 @@ internal sealed record ArbitratedTicket(
     public const int MaxSites = 8;
     public const int MaxNameLength = 63;
 
-    /// <summary>How much faster than any node's clock that of an arbiter may run.</summary>
+    /// <summary>By how many percent an arbiter's clock may run faster than any node's clock.</summary>
     public const int MaxDriftPercent = 10;
 
     public static readonly TimeSpan DefaultDuration = TimeSpan.FromMinutes(1);
@@ -37,6 +37,7 @@ internal sealed record ArbitratedTicket(
         get
         {
             var renewalWindow = Expire - RenewalFreq;
+            // Polling four times in that window leaves room for three whole attempts.
             var ticks = Math.Min(RenewalFreq.Ticks, renewalWindow.Ticks / 4);
             return new(Math.Min(2 * TimeSpan.TicksPerSecond, ticks));
         }
@@ -48,7 +49,10 @@ internal sealed record ArbitratedTicket(
     /// </summary>
     public TimeSpan ReservationTime => new((Expire + AcquireAfter).Ticks * (100 + MaxDriftPercent) / 100);
 
-    /// <summary>Whether an arbiter treats both definitions as the same ticket.</summary>
+    /// <summary>
+    /// Whether an arbiter treats both definitions as the same ticket: they have the same id, the same sites in any
+    /// order, and the same number of arbiters.
+    /// </summary>
     public bool IsSameAs(ArbitratedTicket other) => Id == other.Id && Arbiters.Count == other.Arbiters.Count
         && Sites.Count == other.Sites.Count && Sites.All(other.Sites.Contains);
 

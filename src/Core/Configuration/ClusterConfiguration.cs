@@ -63,7 +63,8 @@ public sealed record ClusterConfiguration(
         get;
         init
         {
-            // A constraint that restricts probing is indexed by its first resource.
+            // Keep the index for UnprobedBy up to date. It has the constraints that restrict probing, each under the id
+            // of its first resource.
             DiscoveryById = value.Where(each => each.Discovery != LocationConstraint.Always)
                 .ToLookup(each => each.Resources[0]);
             field = value;
@@ -208,8 +209,8 @@ public sealed record ClusterConfiguration(
     }
 
     /// <summary>
-    /// Returns why waiting for a level's watchdog would not prove that the node has reset: a node arms only the first
-    /// watchdog in its levels, and this level relies on another. Null if the level has that watchdog, or has none.
+    /// Returns why this fencing level cannot prove that its target has reset itself, or null if there is no objection.
+    /// A node arms only the first watchdog in its levels, so waiting for a different watchdog proves nothing.
     /// </summary>
     public string? WhyNoReset(FencingLevel level)
     {
@@ -225,9 +226,9 @@ public sealed record ClusterConfiguration(
         ArbitratedTickets.FirstOrDefault(each => each.Id == id);
 
     /// <summary>
-    /// The watchdog or poison pill by which the node resets itself: the first one in its levels. Null if there is none,
-    /// or if fencing is disarmed. Disarming and arming thus look like removing and adding the watchdog, and the safety
-    /// rules for a changed watchdog apply to them too.
+    /// Returns the watchdog or poison pill by which the node resets itself: the first one in its levels. Returns null
+    /// if there is none, or if fencing is disarmed. To callers, disarming thus looks like removing the watchdog and
+    /// arming like adding it, so that both are handled as safely as any other change of a watchdog.
     /// </summary>
     internal FencingDevice? FindWatchdog(NodeId node) => Properties.IsFencingDisarmed
         ? null
@@ -411,8 +412,8 @@ public sealed record TimingOptions(TimeSpan Token, TimeSpan Consensus, TimeSpan 
     public TimeSpan Patience => Token + Token + Heartbeat + Join;
 
     /// <summary>
-    /// How much later than the others a node may apply a change of the configuration. It has to learn of the change,
-    /// read it, and write it to its disk.
+    /// The time that a node gets to apply a change of the configuration after the others have. The node has to learn of
+    /// the change, read it, and write it to its disk.
     /// </summary>
     public TimeSpan TakeUp => Token + Token + TimeSpan.FromSeconds(5);
 }

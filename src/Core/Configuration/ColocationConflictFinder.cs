@@ -30,16 +30,28 @@ internal sealed class ColocationConflictFinder(
         foreach (var antiColocation in cluster.Colocations.Where(colocation => colocation.Score <= Score.MinusInfinity))
             if (Find(CreateEdge(antiColocation), antiColocation.NodeAttribute ?? NodeNameAttribute) is { } conflict)
                 yield return conflict;
-        // A node has one instance of a clone, and an instance has one role. So the promoted and unpromoted roles are
-        // apart without any constraint. Check that for each unpromoted role that a mandatory colocation names.
+        foreach (var roleConflict in FindRoleConflicts()) yield return roleConflict;
+    }
+
+    /// <summary>
+    /// Finds colocations that force the promoted and the unpromoted role of one clone onto the same node. A node has
+    /// one instance of a clone, and an instance has one role, so the two roles are apart without any constraint. This
+    /// checks each unpromoted role that a mandatory colocation names.
+    /// </summary>
+    private IEnumerable<ConstraintConflict> FindRoleConflicts()
+    {
         foreach (var colocation in cluster.Colocations
             .Where(colocation => ForcesTogether(colocation, NodeNameAttribute)))
         {
-            foreach (var (id, role) in new[] { (colocation.Dependent, colocation.DependentRole),
-                (colocation.Primary, colocation.PrimaryRole) })
+            var bothSides = new[]
+            {
+                (colocation.Dependent, colocation.DependentRole),
+                (colocation.Primary, colocation.PrimaryRole),
+            };
+            foreach (var (id, role) in bothSides)
             {
                 if (role != Role.Unpromoted) continue;
-                // Instance is set for an instance of a globally unique clone, of which a node may run several.
+                // Skip an instance of a globally unique clone (Instance is set), because a node may run several.
                 if (groupsById.GetValueOrDefault(id) is not { Instance: null }) continue;
                 var separation = new ConstraintEdge(
                     GetVertexName(id, role), GetVertexName(id, Role.Promoted), CreateEdge(colocation).Cause);
@@ -88,6 +100,7 @@ internal sealed class ColocationConflictFinder(
             + "remove one colocation, or give it a finite score");
     }
 
+    /// <summary>Returns the edges of a graph. The uncertain graph also has reverse edges.</summary>
     private IEnumerable<ConstraintEdge> BuildEdges(string attribute, bool isCertain)
     {
         // An instance in either role is also an instance of the resource.

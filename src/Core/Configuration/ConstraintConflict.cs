@@ -17,6 +17,7 @@ internal sealed record ConstraintConflict(string Constraint, bool IsCertain, Fun
     public static IReadOnlyList<ConstraintConflict> FindAll(ClusterConfiguration cluster)
     {
         if (cluster.Orders.Count + cluster.Colocations.Count == 0) return [];
+        // Finds a group by its own id, or by the id of any of its members.
         var groupsById = new SortedDictionary<string, ResourceGroup>(StringComparer.Ordinal);
         foreach (var group in cluster.Groups)
             foreach (var id in group.Members.Select(member => member.Id).Append(group.Id))

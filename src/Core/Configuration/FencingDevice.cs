@@ -6,8 +6,8 @@ namespace Ocf.Configuration;
 
 /// <summary>A power switch or other fence device, with the nodes that it can fence.</summary>
 /// <param name="Delays">
-/// By the index of the node that uses the device: how long that node waits before it fences, so that one side wins a
-/// race. <c>TargetDelays</c> is indexed by the node that is fenced instead.
+/// How long each node waits before it fences another with this device, so that one side wins a fence race. The index is
+/// that of the fencing node. For delays by fenced node, see <c>TargetDelays</c>.
 /// </param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FencingDevice(
@@ -26,8 +26,8 @@ public sealed record FencingDevice(
     public const string PoisonPillAgent = "fence_poison_pill";
 
     /// <summary>
-    /// Whether the device is a watchdog or poison pill. No node operates it against another: each node resets itself
-    /// when it loses contact with the majority.
+    /// Whether the device works through a watchdog, which is true of both a plain watchdog and a poison pill. With such
+    /// a device no node switches another off: the lost node resets itself.
     /// </summary>
     public bool IsWatchdog => Agent == WatchdogAgent || IsPoisonPill;
 
@@ -47,7 +47,9 @@ public sealed record FencingDevice(
     /// </summary>
     internal bool IsHeuristic => Agent.StartsWith("fence_heuristics_", StringComparison.Ordinal);
 
-    /// <summary>Whether the device is outside the node, and so can be checked. Only a plain watchdog is not.</summary>
+    /// <summary>
+    /// Whether the device is outside the node, and so can be checked. That holds for every device but a plain watchdog.
+    /// </summary>
     public bool IsShared => !IsWatchdog || IsPoisonPill;
 
     /// <summary>The device's fencing scope: whether it cuts a node's power, network or storage.</summary>
@@ -56,7 +58,10 @@ public sealed record FencingDevice(
     /// <summary>Where <see cref="Cuts"/> comes from.</summary>
     internal ScopeOrigin ScopeSource { get; init; }
 
-    /// <summary>The fencing scope according to the cluster file alone, on which all nodes agree.</summary>
+    /// <summary>
+    /// The fencing scope according to the cluster file alone, on which all nodes agree. A scope that was read from the
+    /// agent's meta-data is not in the file, so it counts as power here.
+    /// </summary>
     internal FencingScope ConfiguredScope => ScopeSource == ScopeOrigin.MetaData ? FencingScope.Power : Cuts;
 
     /// <summary>Whether the device powers a node on again as soon as the node is confirmed off.</summary>
@@ -72,7 +77,10 @@ public sealed record FencingDevice(
     /// </summary>
     internal IReadOnlyList<TimeSpan> TargetDelays { get; init; } = [];
 
-    /// <summary>A shorter delay is extended by a random time, to at most this (<c>pcmk_delay_max</c>).</summary>
+    /// <summary>
+    /// The upper limit of a random delay (<c>pcmk_delay_max</c>). A fixed delay below this limit is extended by a
+    /// random time.
+    /// </summary>
     internal TimeSpan DelayMax { get; init; }
 
     /// <summary>The longest time that any node waits before it uses the device.</summary>
@@ -112,7 +120,6 @@ public sealed record FencingDevice(
     }
 
     /// <summary>
-    /// Whether the resource really stops on a node that this device has fenced. Storage fencing does not stop an
     /// Whether the resource really stops on a node that this device has fenced. Storage fencing does not stop an IP
     /// address, which needs no storage. A SCSI reservation protects only the shared disk, so it does not stop a
     /// database with its own copy of the data, unless the device lists that database.

@@ -12,13 +12,14 @@ internal sealed record FencingGap(Resource Resource, FencingLevel Level)
     public static IEnumerable<FencingGap> FindAll(ClusterConfiguration cluster)
     {
         if (!cluster.Properties.FencingEnabled || cluster.AllNodes.Count < 2) return [];
-        // Only storage fencing can leave a gap. Switches are the devices of a level that really fence (no heuristics).
+        // Only storage fencing can leave a gap, because it cuts a node off from shared storage but leaves it running.
+        // A level's "switches" are its devices that really fence, as opposed to those that only test a condition.
         var storageLevels = cluster.AllNodes.Select(cluster.LevelsOf).SelectMany(levels => levels)
             .Where(level => level.Switches.Any(device => device.Cuts == FencingScope.Storage))
             .DistinctBy(level => level.Id).ToList();
         if (storageLevels.Count == 0) return [];
-        // Only an IP address or a resource with data of its own survives the loss of shared storage. If it already runs
-        // on all its allowed nodes, it is not started elsewhere, and is affected only if it may be promoted there.
+        // Only an IP address or a resource with data of its own survives the loss of shared storage. Such a resource is
+        // at risk if another node could start it (it has fewer instances than allowed nodes), or could promote it.
         return from resource in cluster.Resources
                where resource.IsAddress || resource.HasLocalData
                where resource.MaxActive < CountAllowedNodes(cluster, resource) || resource.IsPromotable
@@ -28,8 +29,7 @@ internal sealed record FencingGap(Resource Resource, FencingLevel Level)
     }
 
     /// <summary>
-    /// Counts the nodes on which the resource may run. An address that is banned from all nodes but one starts nowhere
-    /// else.
+    /// Counts the nodes from which the resource's group is not banned.
     /// </summary>
     private static int CountAllowedNodes(ClusterConfiguration cluster, Resource resource)
     {

@@ -7,6 +7,10 @@ namespace Ocf.Configuration;
 /// One way to fence a node (paper 4.4.3): a set of devices that are all needed, such as the switches of its two power
 /// supplies. The node is off when all of them confirm it.
 /// </summary>
+/// <remarks>
+/// A device is either a switch, which cuts the node's power, network or storage, or a heuristic, which only checks
+/// whether fencing should go ahead. An attempt has three steps: the heuristics, the fencing action, and its confirmation.
+/// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FencingLevel(NodeId Target, IReadOnlyList<FencingDevice> Devices)
 {
@@ -17,7 +21,8 @@ public sealed record FencingLevel(NodeId Target, IReadOnlyList<FencingDevice> De
         Devices is [var only] ? only.Id : string.Join('+', Devices.Select(device => device.Id));
 
     /// <summary>
-    /// The widest fencing scope among the level's devices. The enum lists the widest first, so that is the minimum.
+    /// What the level cuts: the widest scope among its switches. The scopes are declared from the widest (power) to the
+    /// narrowest (storage), so the widest is the minimum.
     /// </summary>
     public FencingScope Cuts { get; } =
         Devices is [var only] ? only.Cuts : SelectSwitches(Devices).Min(each => each.Cuts);
@@ -32,7 +37,7 @@ public sealed record FencingLevel(NodeId Target, IReadOnlyList<FencingDevice> De
     internal IEnumerable<FencingDevice> Heuristics =>
         Devices.Where(device => device.IsHeuristic && IsSharedBy(device));
 
-    /// <summary>How long each step may take: all devices work at the same time.</summary>
+    /// <summary>How long one step of an attempt may take. The devices work in parallel, so the slowest counts.</summary>
     public TimeSpan Timeout => Devices.Max(device => device.Timeout);
 
     /// <summary>How long the heuristics, the fencing action and its confirmation may take together.</summary>
@@ -47,27 +52,30 @@ public sealed record FencingLevel(NodeId Target, IReadOnlyList<FencingDevice> De
     }
 
     /// <summary>
-    /// Returns the devices that each block one access path of the resource, such as one of two fabrics.
+    /// Returns the devices that leave the node powered, and each block one of the resource's access paths, such as one
+    /// of two storage fabrics.
     /// </summary>
     public IReadOnlyList<FencingDevice> PathsOf(Resource resource) =>
         [.. Devices.Where(device => device.LeavesPower && device.Covers(resource))];
 
-    /// <summary>
-    /// Whether the level has a device besides the given one that fences the node, and is not a heuristic.
-    /// </summary>
+    /// <summary>Whether the level has a switch other than the given device.</summary>
     public bool IsSharedBy(FencingDevice device) => Devices.Any(other => other.Id != device.Id && !other.IsHeuristic);
 
-    /// <summary>How long a node waits before it fences the target, so that one side wins a race.</summary>
+    /// <summary>
+    /// Returns the fixed delay of the node that does the fencing. If two nodes try to fence each other, different
+    /// delays let one of them win.
+    /// </summary>
     public TimeSpan DelayOf(NodeId node) => Devices.Max(device => device.Delays[node.Index]);
 
     /// <summary>
-    /// Returns how long a node waits before it fences the target, including the target's own delay and the random part.
+    /// Returns the whole delay before <paramref name="node"/> fences the target. The fixed part is the longer of two
+    /// delays: the one configured for the fencing node, and the one configured for the target. A random part is added.
     /// </summary>
     /// <param name="random">A random number, which selects a delay between the fixed one and the maximum.</param>
     internal TimeSpan DelayOf(NodeId node, ushort random)
     {
-        var fixedDelay = Devices.Select(device => device.TargetDelays.ElementAtOrDefault(Target.Index))
-            .Append(DelayOf(node)).Max();
+        var targetDelays = Devices.Select(device => device.TargetDelays.ElementAtOrDefault(Target.Index));
+        var fixedDelay = targetDelays.Append(DelayOf(node)).Max();
         var randomRangeTicks = Math.Max(0, (Devices.Max(device => device.DelayMax) - fixedDelay).Ticks);
         return fixedDelay + new TimeSpan(randomRangeTicks / ushort.MaxValue * random);
     }

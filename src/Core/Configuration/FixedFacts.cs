@@ -12,7 +12,7 @@ public static class FixedFacts
     private const string NameAttribute = "#uname";
     private const string KindAttribute = "#kind";
 
-    /// <summary>Whether these attributes alone decide the rule, that is, whether it uses no other condition.</summary>
+    /// <summary>Whether the node's name and kind alone decide the rule, because it tests nothing else.</summary>
     public static bool Decide(Rule rule) => rule.Conditions.All(condition => condition switch
     {
         NestedCondition nested => Decide(nested.Rule),

@@ -29,7 +29,7 @@ public sealed record HealthScores(int Base, int Red, int Yellow, int Green)
 {
     public static HealthScores Default { get; } = new(Base: 0, Score.MinusInfinity, Yellow: 0, Green: 0);
 
-    /// <summary>The scores that differ from their default, with the names of their properties.</summary>
+    /// <summary>The scores that differ from their defaults, with the names of their properties.</summary>
     public IEnumerable<(string Name, int Score)> Given =>
         NamedScores.Zip(Default.NamedScores).Where(each => each.First != each.Second).Select(each => each.First);
 

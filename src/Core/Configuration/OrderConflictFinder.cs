@@ -26,6 +26,7 @@ internal sealed class OrderConflictFinder(
                 continue;
             }
 
+            // A mandatory order may also lie on a certain cycle, which is then reported instead.
             certainGraph ??= BuildGraph(isCertain: true);
             yield return Find(order, certainGraph, isCertain: true) ?? conflict;
         }

@@ -3,9 +3,9 @@ using Ocf.Kernel;
 namespace Ocf.Configuration;
 
 /// <summary>
-/// Gives one node of a two-node cluster (a "pair") a head start in the fencing race. After a split each half has quorum
-/// (<c>PairRules.HalfHasQuorum</c>), and both nodes fence each other (paper 4.4.3). If the cluster file has no delay
-/// that decides the race, the node with the lower number gets the head start: its peer waits before fencing it
+/// Gives one node of a two-node cluster (a "pair") a head start in the fencing race. After a split each node has quorum
+/// by itself (<c>PairRules.HalfHasQuorum</c>), and both nodes fence each other (paper 4.4.3). If the cluster file has
+/// no delay that decides the race, the node with the lower number gets the head start: its peer waits before fencing it
 /// (scenario `a-pair-without-a-delay-does-not-switch-itself-off`).
 /// </summary>
 internal static class PairHeadStart
@@ -14,14 +14,14 @@ internal static class PairHeadStart
     private static readonly TimeSpan SwitchingTime = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// Returns the first node's head start; zero if the cluster is not a pair, or has a configured delay.
+    /// Returns the lower-numbered node's head start; zero if the cluster is not a pair, or has a configured delay.
     /// </summary>
     public static TimeSpan GetDefaultHeadStart(ClusterConfiguration cluster)
     {
-        if (!PairRules.HalfHasQuorum(cluster) || cluster.Properties.PriorityFencingDelay > TimeSpan.Zero
-            || cluster.Fencing.Any(device => device.Targets.Overlaps(cluster.MemberNodes) && HasDelay(device)))
-            return TimeSpan.Zero;
-        return GetMinimumHeadStart(cluster);
+        if (!PairRules.HalfHasQuorum(cluster)) return TimeSpan.Zero;
+        var hasConfiguredDelay = cluster.Properties.PriorityFencingDelay > TimeSpan.Zero
+            || cluster.Fencing.Any(device => device.Targets.Overlaps(cluster.MemberNodes) && HasDelay(device));
+        return hasConfiguredDelay ? TimeSpan.Zero : GetMinimumHeadStart(cluster);
     }
 
     /// <summary>
@@ -49,7 +49,10 @@ internal static class PairHeadStart
         return GetConfiguredDelay(devices, first, second) == GetConfiguredDelay(devices, second, first);
     }
 
-    /// <summary>Returns the longest fixed delay among the devices by which one node fences the other.</summary>
+    /// <summary>
+    /// Returns the longest fixed delay among the devices by which one node fences the other. A device can have a delay
+    /// for the fencer and one for the target. The longer of the two counts, and the agent's own delay is added.
+    /// </summary>
     private static TimeSpan GetConfiguredDelay(List<FencingDevice> devices, NodeId fencer, NodeId target) => (
         from device in devices
         where device.Targets.Contains(target)

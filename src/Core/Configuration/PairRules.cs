@@ -64,8 +64,8 @@ internal static class PairRules
     /// </summary>
     /// <remarks>
     /// In a pair there are two exceptions. First, a node persists nothing once it begins to leave
-    /// (<paramref name="isLeaving"/>). Suppose that n1 leaves, and n2 stores that n1 is off. If n1 meanwhile fences n2
-    /// or sees it leave too, and stored that, each would remember the other as off, and run alone on its return.
+    /// (<paramref name="isLeaving"/>). Suppose that n1 leaves, and n2 stores that n1 is off. Meanwhile n1 fences n2, or
+    /// sees n2 leave too. If n1 stored that, each node would remember the other as off, and run alone on its return.
     /// <para>
     /// Second, nothing is stored about a remote node. The peer may run alone, attach a later incarnation of the remote
     /// node, and then lose its disk. No member would know of that incarnation, and the stored record would be wrong

@@ -95,6 +95,7 @@ public sealed class SettingList
         }
     }
 
+    /// <summary>Whether the list contains the setting, with the same value.</summary>
     public bool Has(Setting setting)
     {
         // The sort order ignores values, and several constraints may have one path. So go back to the first setting

@@ -52,7 +52,7 @@ public static class VoteChange
         maxNewVotes[0] = 0;
         for (var nodeIndex = 0; nodeIndex < nodeCount; nodeIndex++)
         {
-            // Go downwards, so that the smaller element that is read below does not include node i yet.
+            // Go downwards, so that the element with fewer old votes, which is read below, lacks this node so far.
             for (var oldVotes = totalOld; oldVotes >= 0; oldVotes--)
             {
                 var ifOnNewSide =

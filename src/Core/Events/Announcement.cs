@@ -50,7 +50,8 @@ internal sealed record Announcement(string Topic, string Subject, string Text)
     /// <param name="date">In seconds since 1970.</param>
     public StateCommand ToCommand(long date)
     {
-        // A topic with a Follows prefix gets its lines from changes of the replicated state, and never from here.
+        // Some topics mirror the keys of the replicated state that have a certain prefix (Follows). Such a topic gets
+        // its lines from changes of those keys, and never from an announcement.
         Invariant.That(ClusterTopic.Find(Topic) is { Follows: null });
         return new EventHeader(Subject, Publisher: "", Priority: 0, date).ToPublishCommand(Topic, Text);
     }

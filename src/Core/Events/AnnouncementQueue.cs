@@ -4,9 +4,9 @@ using Ocf.Kernel;
 namespace Ocf.Events;
 
 /// <summary>
-/// Queues lines for a topic of the cluster, and limits how many are submitted to the log at once (paper 4.8.3). A node
-/// that loses quorum stops all its resources together, and one command per line would leave no room for the commands of
-/// clients.
+/// Queues lines for a topic of the cluster, and limits how many are submitted to the replicated log at once (paper
+/// 4.8.3). Each line needs one command in the log. Without a limit, a burst of lines would leave no room for the
+/// commands of clients. Such a burst occurs when a node loses quorum and stops all its resources together.
 /// </summary>
 internal sealed class AnnouncementQueue
 {

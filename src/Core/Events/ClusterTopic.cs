@@ -70,8 +70,8 @@ public sealed record ClusterTopic(
     public static IReadOnlyList<ClusterTopic> All { get; } = [.. BuiltInTopics];
 
     /// <summary>
-    /// The key under which the replicated state keeps the topic. A secret topic uses its bare name, which lies under
-    /// the prefix of the cluster's internal entries.
+    /// The key under which the replicated state keeps the topic. A secret topic is kept under its name alone. That name
+    /// begins with the prefix of the cluster's internal entries.
     /// </summary>
     internal string Key { get; } = IsSecret ? Name : Topics.KeyPrefix + Name;
 

@@ -95,7 +95,8 @@ internal sealed class CoordinatorAnnouncer(
         if (IsEventOf(Topics.Groups, entry)) _groupSizes.OnPublished(entry.Value);
         else if (IsEventOf(Topics.Membership, entry)) _lastPublishedView = ParseViewId(entry.Value);
         else if (IsEventOf(Topics.Liveness, entry)) _publishedLiveness[Announcement.KeyOf(entry.Value)] = entry.Value;
-        // Keep the lines of removed nodes from piling up. Once cleared, QueueChangedLiveness reads the topic instead.
+        // The lines of removed nodes must not pile up, so clear the cache when it grows too large. QueueChangedLiveness
+        // reads the topic for any node that the cache lacks.
         if (_publishedLiveness.Count > node.Configuration.AllNodes.Count + Topics.MaxEvents) _publishedLiveness.Clear();
     }
 
@@ -105,7 +106,8 @@ internal sealed class CoordinatorAnnouncer(
     {
         Invariant.That(_inFlight > 0 && (_phase != Phase.Asking || _inFlight == 1));
         _inFlight--;
-        // An unknown outcome means that this node has fetched a snapshot, and its copy of the topics is updated later.
+        // An unknown outcome means that this node has skipped ahead by fetching a snapshot of the replicated state. Its
+        // copy of the topics is updated only later, so another barrier is needed.
         if (outcome == StateOutcome.Unknown) Invalidate();
         else if (_phase == Phase.Asking) QueueMissingEvents(view);
     }
@@ -120,6 +122,7 @@ internal sealed class CoordinatorAnnouncer(
     {
         Invariant.That(_phase == Phase.Publishing || _pending.Count == 0);
         Invariant.That(_phase == Phase.Unsure || view?.Coordinator == node.Self);
+        // Forget what was tracked for the topics that are not open.
         if (!topics.IsOpen(Topics.Groups)) _groupSizes.Clear();
         if (!topics.IsOpen(Topics.Liveness)) _publishedLiveness.Clear();
         if (!topics.IsOpen(Topics.Membership))
@@ -136,6 +139,7 @@ internal sealed class CoordinatorAnnouncer(
         if (!_isIncarnationTopicOpen && topics.IsOpen(Topics.Lives)) Invalidate();
         _isIncarnationTopicOpen = topics.IsOpen(Topics.Lives);
         if (view is null || view.Coordinator != node.Self) return;
+        // Only the coordinator gets here. It submits the barrier once all earlier commands have completed.
         if (_phase == Phase.Unsure && _inFlight == 0 && IsAnyTopicOpen(topics))
         {
             _phase = Phase.Asking;
@@ -180,6 +184,7 @@ internal sealed class CoordinatorAnnouncer(
         _phase = Phase.Publishing;
         if (_isIncarnationTopicOpen) QueueChangedIncarnations(view);
         var lastViewInTopic = ParseViewId(topics.LastTextOf(Topics.Membership) ?? "");
+        // Queue the remembered views that are newer than the last published one.
         foreach (var (id, announcement) in _recentViews)
             if (id.CompareTo(lastViewInTopic) > 0 && id.CompareTo(_lastPublishedView) > 0)
                 _pending.Enqueue(announcement);

@@ -10,12 +10,13 @@ namespace Ocf.Events;
 /// same order. Filters, priorities, retention and the marker for lost events follow the SAF Event Service.
 /// </summary>
 /// <remarks>
-/// The replicated state keeps the events (<see cref="TopicLog"/>). It has no clock, so the coordinator submits a
-/// command when a retention has expired.
+/// The replicated state keeps the events (<see cref="TopicLog"/>). An event's retention is how long it is kept. The
+/// replicated state has no clock, so the coordinator submits a command when a retention has expired. A "date" in this
+/// file is a time in seconds since 1970.
 /// <para>
-/// The cluster publishes to topics of its own, in lines that are called announcements. Most of these topics get events
-/// only while they are "open", which means that a client has created them. A <see cref="LastingEvent"/> is a
-/// component's event that must not be lost, even if the replicated state is full.
+/// The cluster also publishes to topics of its own. Such an event is one line of text, and is called an announcement.
+/// Most of these topics get events only while they are "open", which means that a client has created them. A
+/// <see cref="LastingEvent"/> is a component's event that must not be lost, even if the replicated state is full.
 /// </para>
 /// <para>
 /// This folder implements topics of events on the replicated state. <c>EventService</c> serves the clients,
@@ -44,7 +45,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     // Null until one of the topics that the coordinator publishes to is open.
     private CoordinatorAnnouncer? _coordinatorAnnouncer;
 
-    // The lines that this node publishes about its own parts (Topics.Nodes); null until there is one.
+    // The announcements for Topics.Nodes, about this node's daemon, groups and peers; null until there is one.
     private AnnouncementQueue? _nodeTopicQueue;
 
     // The lines for the audit topic; null until an operator gives a command on this node.
@@ -172,6 +173,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         UseTopic { Act: TopicAct.Unlink } use when ClusterEntry.IsMeant(use.Topic) =>
             "the topics of the cluster keep their names",
         UseTopic { Topic: Topics.Audit, Act: TopicAct.Clear or TopicAct.Remove } => "the audit trail cannot be erased",
+        // In Topics.Lives, the number of an event is the sequence number of a membership.
         UseTopic { Topic: Topics.Lives, Act: TopicAct.Clear or TopicAct.Remove } => "the sequence must have no gaps",
         UseTopic { Act: TopicAct.Acknowledge or TopicAct.Forget, Cursor: "" } => "a cursor needs a name",
         ReadEvents read when read.Subjects.Any(HasInnerWildcard) =>
@@ -191,7 +193,10 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     private static bool NamesTopicTwice(ReadEvents read) =>
         read.Places.DistinctBy(place => place.Topic).Count() < read.Places.Count();
 
-    /// <summary>Creates the command that applies a call to the topic with that key.</summary>
+    /// <summary>
+    /// Creates the command that applies a call to the topic with that key. <paramref name="once"/> is an idempotency
+    /// key, so that a repeated command takes effect only once.
+    /// </summary>
     private static StateCommand CreateCallCommand(string key, TopicCall call, string once = "") =>
         new(Conditions: [], [new StateAction(StateActionKind.Call, key, Data: call.Pack())], once);
 
@@ -220,6 +225,8 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         // Other components produce lines for that topic only while it is open.
         if (wasOpen != isOpen) effects.Raise(new NodeNewsWanted(isOpen));
         if (!isOpen) _nodeTopicQueue?.Clear();
+
+        // Create the announcer when the first of its topics opens, and pass it the written entries.
         if (_coordinatorAnnouncer is null && CoordinatorAnnouncer.IsAnyTopicOpen(Readers))
             _coordinatorAnnouncer = new CoordinatorAnnouncer(node, Readers, _nodeAnnouncements);
         if (_coordinatorAnnouncer is null) return;
@@ -288,7 +295,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
             return;
         }
 
-        // Lines about this node's parts can come in bursts, so a queue limits how many are submitted at once.
+        // Announcements for this topic can come in bursts, so a queue limits how many are submitted at once.
         _nodeTopicQueue ??= new();
         _nodeTopicQueue.Add(announcement.ToCommand(_currentDate), effects);
     }
@@ -351,7 +358,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
 
     private void SubmitLastingEvent(LastingEvent lasting, Effects effects)
     {
-        // It belongs to one of the cluster's own topics, and not to one that mirrors changes of the replicated state.
+        // The event's topic is one of the cluster's own, but not one that mirrors changes of the replicated state.
         Invariant.That(ClusterTopic.Find(lasting.Topic) is { Follows: null } && lasting.Id != "");
         var header = new EventHeader(lasting.Subject, lasting.Id, Priority: 0, _currentDate, IsLasting: true);
         effects.Raise(new ComponentCommand(header.ToPublishCommand(lasting.Topic, lasting.Text), lasting));

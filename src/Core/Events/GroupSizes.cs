@@ -4,9 +4,12 @@ namespace Ocf.Events;
 
 /// <summary>
 /// Tracks the current size of each process group that has changed, and the last line that was published about the
-/// group. <c>CoordinatorAnnouncer</c> compares the two to find the sizes that it must still publish. The published line
-/// is remembered here because the topic drops its old events.
+/// group. <c>CoordinatorAnnouncer</c> compares the two to find the sizes that it must still publish.
 /// </summary>
+/// <remarks>
+/// Each size is published as a line of text in the event topic <c>Topics.Groups</c>. The topic drops its old events, so
+/// the last published line is remembered here. A line's key is the part that names the group, without the size.
+/// </remarks>
 internal sealed class GroupSizes
 {
     private const int MaxGroups = 50_000;

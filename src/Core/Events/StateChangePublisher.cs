@@ -41,9 +41,11 @@ internal static class StateChangePublisher
             if (topic.Follows is not { } prefix || !HasChangeUnder(state, prefix, changeCount)) continue;
             var isOpen = state.Find(topic.Key)?.Data.Unpack<TopicHead>() is { IsRemoved: false };
             if (!isOpen) continue;
+
             if (topic.Name == Topics.Configuration)
-                PublishFileRevisions(state, topic.Key, changeCount, author?.At ?? 0);
-            else PublishEntryChanges(state, topic.Key, prefix, changeCount);
+                PublishFileRevisions(state, topic.Key, changeCount, date: author?.At ?? 0);
+            else
+                PublishEntryChanges(state, topic.Key, prefix, changeCount);
         }
     }
 
@@ -76,8 +78,8 @@ internal static class StateChangePublisher
             var (key, _, after, _) = state.Changes[i];
             if (after is not null && ClusterEntry.IsProgressKey(key)) continue;
             keys.Add(new AuditedKey(key, IsRemoved: after is null));
-            // IsMeant tells whether the key is one of the cluster's own.
-            isAdministrative |= ClusterEntry.IsMeant(key);
+            var isClusterOwnKey = ClusterEntry.IsMeant(key);
+            isAdministrative |= isClusterOwnKey;
         }
 
         for (var first = 0; first < keys.Count; first += MaxLinesPerEvent)

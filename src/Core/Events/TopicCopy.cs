@@ -9,6 +9,10 @@ namespace Ocf.Events;
 /// A topic is a named stream of numbered events in the replicated state. Old events are dropped, so the stored numbers
 /// have gaps. An event is stored as a state entry or, in the audit topic, as either an entry or an audit record. It is
 /// decoded into an <see cref="EventTold"/> only when a client reads it, because on most nodes no client does.
+/// <para>
+/// Unlinking a topic frees its name. Later events under that name belong to a new "generation" of the topic, but
+/// continue the same numbering.
+/// </para>
 /// </remarks>
 internal sealed class TopicCopy(ComponentContext context)
 {
@@ -36,7 +40,8 @@ internal sealed class TopicCopy(ComponentContext context)
     /// <summary>Returns at most <paramref name="maxCount"/> of the newest events, oldest first.</summary>
     public IEnumerable<EventTold> GetNewest(int maxCount)
     {
-        // Skip the entries that are too old to be among the newest, but let TakeLast count the audit records too.
+        // Only the last maxCount entries of Events can be in the result, so start just before them. Audit records may
+        // lie between those entries, so TakeLast trims the merged sequence to maxCount.
         var startAfter = maxCount < Events.Count ? Events.GetKeyAtIndex(Events.Count - maxCount - 1) : 0;
         return EnumerateAfter(startAfter).TakeLast(maxCount).Select(stored => ToClientEvent(stored, HeaderOf(stored)));
     }
@@ -96,6 +101,7 @@ internal sealed class TopicCopy(ComponentContext context)
     {
         var records = AuditTrail?.GetRecordsAfter(afterNumber) ?? [];
         var recordIndex = 0;
+        // Search backwards for the first entry after afterNumber.
         var entryIndex = Events.Count;
         while (entryIndex > 0 && Events.GetKeyAtIndex(entryIndex - 1) > afterNumber) entryIndex--;
         while (entryIndex < Events.Count || recordIndex < records.Count)
@@ -127,6 +133,7 @@ internal sealed class TopicCopy(ComponentContext context)
         var (text, revision) = stored.Record is { } record
             ? (record.Text, record.Revision)
             : (stored.Entry?.Value ?? "", stored.Entry?.Created ?? 0);
+        // A binary event stores its bytes as Base64 in the text.
         var (subject, publisher, priority, at, _, node, generation, _, isBinary, reference, _) = header;
         Invariant.That(generation is not null);
         var nodeName = node is { } origin && context.Knows(origin) ? context.Configuration.NameOf(origin) : "";

@@ -72,7 +72,8 @@ internal sealed class TopicLog
         if (header.Generation > _generation) return new StateResult(StateOutcome.Invalid, Revision: 0);
         if (header.NeedsTopic && _state.Find(_topicKey) is null)
             return new StateResult(StateOutcome.Conflict, Revision: 0);
-        // A lasting event is one that must not be lost. It has its id as the publisher, and is stored only once.
+        // A lasting event is one that must not be lost. Its Publisher field holds the event's unique id, so a repeated
+        // publication finds the stored event and returns that event's number.
         if (header.IsLasting && FindByPublisher(header.Publisher) is { } duplicate)
             return new StateResult(StateOutcome.Done, StateTopic.NumberOf(duplicate.Key));
         var requiredBytes = CallOverheadBytes + Encoding.UTF8.GetByteCount(text);
@@ -80,7 +81,7 @@ internal sealed class TopicLog
         var mayBeRefused = !isChangeRecord && !header.IsLasting && !hasReserve;
         if (requiredBytes > _state.FreeBytes && mayBeRefused) return new StateResult(StateOutcome.Full, Revision: 0);
         // Evict until half of the state would stay free after the new text is stored. If less than half is free
-        // already, only preserve what is free now. This topic then stops growing, but keeps most of its events.
+        // already, evict only as many bytes as the text needs. The topic then stops growing, but keeps most events.
         var freeBytesToPreserve = Math.Min(StateLimits.Total / 2, _state.FreeBytes);
         var textBytes = requiredBytes - CallOverheadBytes;
         var requiredRoom = freeBytesToPreserve + textBytes;
@@ -96,7 +97,10 @@ internal sealed class TopicLog
         return SaveHead(_lastNumber);
     }
 
-    /// <summary>Applies a <see cref="TopicAct"/>, such as moving a cursor or dropping events.</summary>
+    /// <summary>
+    /// Applies a <see cref="TopicAct"/>, such as moving a cursor or dropping events. A successful result carries an
+    /// event number, except that <c>Bind</c> returns the topic's current generation.
+    /// </summary>
     public StateResult Apply(TopicCall call)
     {
         var cursorKey = _topicKey + Topics.CursorSeparator + call.Cursor;
@@ -115,6 +119,7 @@ internal sealed class TopicLog
         Invariant.That(cursorPosition is null || cursorPosition <= _lastNumber);
         switch (call.Act)
         {
+            // Opening returns the number after which to read. It creates the cursor if one is named and is missing.
             case TopicAct.Open when call.Cursor != "" && cursorPosition is null && _state.FreeBytes < CallOverheadBytes:
                 return new StateResult(StateOutcome.Full, Revision: 0);
             case TopicAct.Open:
@@ -129,7 +134,8 @@ internal sealed class TopicLog
             case TopicAct.Forget:
                 _state.Remove(cursorKey);
                 break;
-            // With a date, the call drops all events whose retention has ended.
+            // If the call carries the current date (Now), it drops all events whose retention has ended. Otherwise the
+            // next case drops the one event that has the number.
             case TopicAct.Clear when call.Now > 0:
                 foreach (var entry in Events.ToArray())
                 {

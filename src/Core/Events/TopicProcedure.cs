@@ -34,6 +34,8 @@ internal sealed class TopicProcedure : StateProcedure
         var isTopicKey = Topics.TopicKeyOf(call.Key).Length == call.Key.Length
             && call.Key.Length <= Topics.KeyPrefix.Length + Topics.MaxName;
         if (!isTopicKey) return false;
+
+        // A call either publishes an event, or is a TopicCall, which is valid whenever it can be decoded.
         if (call.Kind != StateActionKind.Publish) return call.Data.DecodesAs<TopicCall>(_ => true);
         // A lasting event (one that must not be lost) needs a publisher, because that field carries the event's id.
         return call.Data.DecodesAs<EventHeader>(header =>

@@ -6,9 +6,17 @@ namespace Ocf.Events;
 
 /// <summary>This node's copies of all topics, and the clients that wait for their next events.</summary>
 /// <remarks>
-/// A topic is a named stream of numbered events. One request may read several topics, and has a place in each: the
-/// number of the last event that the client knows. The request is answered once, with events of a single topic. An
-/// event's number counts within its topic, whereas its id orders it among the events of all topics.
+/// <para>
+/// A topic is a named stream of events, which are stored as entries of the replicated state. An event has a number,
+/// which counts within its topic, and an id, which orders it among the events of all topics. An event may also have a
+/// retention, after which it expires.
+/// </para>
+/// <para>
+/// One request may read several topics. It has a place (a read position) in each: <c>After</c> is the number of the
+/// last event that the client knows. The request is answered once, with events of a single topic, and the client then
+/// sends its next request. In an answer, <c>Place</c> is the index of that topic in the request, <c>Last</c> is the
+/// client's new read position, and <c>Lost</c> counts the events that were dropped before the client could read them.
+/// </para>
 /// </remarks>
 internal sealed class TopicReaders(ComponentContext context)
 {
@@ -85,7 +93,7 @@ internal sealed class TopicReaders(ComponentContext context)
     /// </summary>
     private void Read(Reader reader, Effects effects)
     {
-        // Compute this first, because the loop below advances the places that it compares with the request.
+        // SkipAnswer compares the reader's places with those of the request. Read it before the loop advances them.
         var skipAnswer = reader.SkipAnswer;
         // At most one possible answer per topic. A topic with nothing for this reader only advances its position.
         var candidates = new List<(string Key, EventsTold Told)>();
@@ -105,9 +113,9 @@ internal sealed class TopicReaders(ComponentContext context)
             return;
         }
 
-        // An answer that only skips events or reports a loss goes before any answer with events. The loss report is
-        // null if every candidate has events.
+        // A candidate without events only reports lost events. The result is null if there is no such candidate.
         var lossReport = candidates.Find(each => each.Told.Events is []).Told;
+        // Answers without events go first, so that the client's places are up to date before it gets more events.
         var answer = skipAnswer ?? lossReport ?? SelectEarliestAnswer(candidates);
         effects.Answer(reader.Request.Call, answer);
     }
@@ -145,8 +153,8 @@ internal sealed class TopicReaders(ComponentContext context)
     }
 
     /// <summary>
-    /// Adds audit records to the copy. It drops old records by the same rule as the state, so removals need not be
-    /// reported.
+    /// Adds audit records to the copy of the audit topic. The copy drops old records by the same rule as the replicated
+    /// state, so it need not be told of removals.
     /// </summary>
     private void UpdateCopy(IReadOnlyList<AuditRecord> records)
     {
@@ -155,15 +163,16 @@ internal sealed class TopicReaders(ComponentContext context)
         for (var i = 0; i < records.Count; i++) topic.AuditTrail.Add(records[i]);
     }
 
-    /// <summary>Applies the write or the removal of an entry to its topic's copy. Cursors are not copied.</summary>
+    /// <summary>Applies the write or the removal of an entry to its topic's copy.</summary>
     private void UpdateCopy(StateEntry entry, bool isWritten)
     {
+        // A cursor, which is a reader's stored position, is not part of the copy.
         if (entry.Key.Contains(Topics.CursorSeparator)) return;
         if (!Topics.TopicKeyOf(entry.Key).SequenceEqual(_lastTopicKey))
             _lastTopicKey = Topics.TopicKeyOf(entry.Key).ToString();
         var key = _lastTopicKey;
         var topic = GetOrAddTopic(_lastTopicKey);
-        // The entry under the topic's own key is its head. All others are events.
+        // The entry under the topic's own key is its head, which has the last event number. All others are events.
         if (key == entry.Key)
         {
             Invariant.That(isWritten);
@@ -177,8 +186,9 @@ internal sealed class TopicReaders(ComponentContext context)
         if (isWritten)
         {
             topic.Events[number] = entry;
-            var until = entry.Data.Unpack<EventHeader>().Until;
-            if (until > 0) _topicsByExpiry.Add((until, entry.Created), key);
+            // Until is the end of the event's retention; zero if it has none.
+            var expiresAt = entry.Data.Unpack<EventHeader>().Until;
+            if (expiresAt > 0) _topicsByExpiry.Add((expiresAt, entry.Created), key);
         }
         else
         {

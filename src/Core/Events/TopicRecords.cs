@@ -8,15 +8,17 @@ namespace Ocf.Events;
 /// event number is used twice.
 /// </summary>
 /// <param name="Last">The number of the last event.</param>
-/// <param name="Kept">By priority: how many events the topic keeps.</param>
-/// <param name="IsRemoved">The cluster publishes nothing there until a client opens the topic again.</param>
+/// <param name="Kept">The number of events that the topic currently stores, for each priority.</param>
+/// <param name="IsRemoved">
+/// Whether the topic was removed. The cluster publishes nothing to it until a client opens it again.
+/// </param>
 /// <param name="Generation">
-/// How often the topic was unlinked, which gives its name to a new, empty topic. All generations share one sequence of
-/// event numbers and one size limit.
+/// How often the topic was unlinked. As with a file, unlinking frees the name, which then refers to a new, empty topic.
+/// All generations share one sequence of event numbers and one size limit.
 /// </param>
 /// <param name="Oldest">
-/// A packed <see cref="OldestEvents"/>, which says where to resume the search for an event to evict. Empty until the
-/// topic first evicts from among events of different priorities.
+/// A serialized <see cref="OldestEvents"/>. A full topic evicts an old event, and this hint says where to resume the
+/// search for that event. Empty until the topic first has to choose among events of different priorities.
 /// </param>
 [Wire, ReleasedAt(4)]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -32,11 +34,15 @@ internal sealed partial record OldestEvents([Max(Topics.LowestPriority + 1)] IRe
 /// The metadata that the replicated state stores with the text of an event. <see cref="EventTold"/> explains the fields
 /// that a reader receives.
 /// </summary>
-/// <param name="Until">When its retention is over, in seconds since 1970; zero for never.</param>
-/// <param name="Generation">The topic's generation. Absent only in a request, where it means the current one.</param>
+/// <param name="At">When the event was published, in seconds since 1970; zero if unknown.</param>
+/// <param name="Until">When the event expires, in seconds since 1970; zero for never.</param>
+/// <param name="Generation">
+/// See <see cref="TopicHead.Generation"/>. Null only in a request to publish, where it means the current generation.
+/// </param>
 /// <param name="IsLasting">The event must not be lost, even if the replicated state is full.</param>
-/// <param name="IsBinary">The text is bytes in base64.</param>
-/// <param name="NeedsTopic">Only in a request: the publisher may not create the topic.</param>
+/// <param name="IsBinary">The event's text is binary data in base64.</param>
+/// <param name="Reference">The id of an event that this one refers to; zero for none.</param>
+/// <param name="NeedsTopic">Only in a request to publish: the topic must exist, and is not created.</param>
 [Wire]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct EventHeader(
@@ -60,7 +66,12 @@ public readonly partial record struct EventHeader(
             idempotencyKey);
 }
 
-/// <summary>The form in which a <see cref="UseTopic"/> request is stored in the replicated log.</summary>
+/// <summary>
+/// A client's request to open or change a topic (<see cref="UseTopic"/>), as it is stored in the replicated log.
+/// </summary>
+/// <param name="Act">The operation to perform.</param>
+/// <param name="Cursor">The name under which the cluster stores a reader's position; empty for none.</param>
+/// <param name="Number">The event to which the operation refers; null for the last one that was published.</param>
 /// <param name="Now">If above zero, the events whose retention has expired by that time are cleared.</param>
 [Wire]
 [EditorBrowsable(EditorBrowsableState.Never)]

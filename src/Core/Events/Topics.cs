@@ -2,6 +2,10 @@ using Ocf.Groups;
 
 namespace Ocf.Events;
 
+/// <remarks>
+/// A topic is a named log of events that clients publish and read. A cursor is a reader's stored position in a topic.
+/// The constants from <see cref="Membership"/> to <see cref="Audit"/> name the topics that the cluster itself writes.
+/// </remarks>
 /// <summary>The names and bounds of topics, and the keys under which the replicated state keeps them.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class Topics
@@ -22,8 +26,8 @@ public static class Topics
     public const string Membership = ClusterEntry.Prefix + "membership";
 
     /// <summary>
-    /// The topic that reports each new set of members with quorum, with their incarnations. The number of an event is
-    /// the sequence number of that membership.
+    /// The topic that reports each new set of members with quorum, with their incarnations ("lives"). An event's number
+    /// is the sequence number of the set that it reports.
     /// </summary>
     public const string Lives = ClusterEntry.Prefix + "lives";
 
@@ -36,24 +40,27 @@ public static class Topics
     /// <summary>The topic on which each node reports the state of its own parts, once a client has opened it.</summary>
     public const string Nodes = ClusterEntry.Prefix + "nodes";
 
-    /// <summary>Each change of the cluster file, once a client has opened the topic.</summary>
+    /// <summary>The topic that reports each change of the cluster file, once a client has opened it.</summary>
     public const string Configuration = ClusterEntry.Prefix + "configuration";
 
-    /// <summary>Each attempt to fence. Only administrators read it, because it quotes what devices say.</summary>
+    /// <summary>
+    /// The topic that reports each attempt to fence. Only administrators read it, because it quotes the devices'
+    /// output.
+    /// </summary>
     public const string Fencing = ClusterEntry.Prefix + "fencing";
 
     /// <summary>
-    /// The actions that the resource manager has issued, in lines "SECONDS RESOURCE ACTION NODE REASON".
+    /// The topic that reports the resource manager's actions, in lines "SECONDS RESOURCE ACTION NODE REASON".
     /// </summary>
     public const string Resources = ClusterEntry.Prefix + "resources";
 
-    /// <summary>The number of members of a group after each change, once a client has opened the topic.</summary>
+    /// <summary>The topic that reports a group's size after each change, once a client has opened it.</summary>
     public const string Groups = ClusterEntry.Prefix + "groups";
 
-    /// <summary>Lockspaces, recoveries and deadlocks, once a client has opened the topic.</summary>
+    /// <summary>The topic that reports lockspaces, recoveries and deadlocks, once a client has opened it.</summary>
     public const string Locks = ClusterEntry.Prefix + "locks";
 
-    /// <summary>Which user has given which command or changed which entries, where and when.</summary>
+    /// <summary>The topic that reports which user gave a command or changed entries, where and when.</summary>
     public const string Audit = AuditTrail.Topic;
 
     public static readonly TimeSpan MaxRetention = TimeSpan.FromDays(3650);
@@ -80,8 +87,12 @@ public static class Topics
     /// <summary>Returns the reason why the name of a topic is invalid, or null if it is valid.</summary>
     internal static string? FindNameError(string topic)
     {
-        if (topic == "" || TopicKeyOf(topic).Length < topic.Length) return "a topic has a name without '#' and '@'";
-        return ClusterEntry.IsMeant(topic) && ClusterTopic.Find(topic) is null
+        var containsSeparator = TopicKeyOf(topic).Length < topic.Length;
+        if (topic == "" || containsSeparator) return "a topic has a name without '#' and '@'";
+
+        // A name with the cluster's reserved prefix must be that of one of the cluster's own topics.
+        var hasReservedPrefix = ClusterEntry.IsMeant(topic);
+        return hasReservedPrefix && ClusterTopic.Find(topic) is null
             ? $"the topics of the cluster are {string.Join(", ", ClusterTopic.All.Select(each => each.Name))}"
             : null;
     }

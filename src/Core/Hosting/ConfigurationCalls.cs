@@ -5,7 +5,8 @@ using Ocf.Resources;
 namespace Ocf.Hosting;
 
 /// <summary>
-/// A cluster file that the environment (real or simulated) has parsed. Later calls pass the same object back to it.
+/// A cluster file that the environment has parsed. The environment is the real or simulated host that does a
+/// component's I/O. Later calls pass the same object back to it.
 /// </summary>
 /// <param name="Text">The file with its date and author, packed into ASCII: the form that is replicated.</param>
 internal abstract record ParsedFile(Payload Content, string Text, ClusterConfiguration Cluster)
@@ -24,6 +25,11 @@ internal abstract record ParsedFile(Payload Content, string Text, ClusterConfigu
 /// A request to the environment for a step of a configuration change that a component cannot do itself, such as parsing
 /// or writing a file (paper 4.7).
 /// </summary>
+/// <remarks>
+/// A change first parses the new file (<see cref="ParseFile"/>) and checks it (<see cref="InspectChange"/>,
+/// <see cref="TryFile"/>). Once the file is committed as a revision, each node parses it (<see cref="ParseRevision"/>),
+/// prepares it (<see cref="PrepareRevision"/>) and installs it (<see cref="InstallRevision"/>).
+/// </remarks>
 internal abstract record ConfigurationCall(long Id) : Request;
 
 /// <summary>Parses a cluster file that a client has sent, and packs it for replication.</summary>
@@ -43,10 +49,12 @@ internal sealed record FileParsed(long Id, ParsedFile? File, IReadOnlyList<strin
 /// <summary>
 /// Checks a proposed change with agents and peers, for problems that the file alone does not show. Changes nothing.
 /// </summary>
-/// <param name="Resources">The resources whose agents validate the parameters.</param>
+/// <param name="Resources">
+/// The resources whose agents validate the parameters, each with its current definition (null if new) and its next one.
+/// </param>
 /// <param name="Key">
-/// The index in <see cref="ParsedFile.KeyFiles"/> of a key that is in use. The peers must prove that they have that
-/// key.
+/// The index in <see cref="ParsedFile.KeyFiles"/> of a key that is in use now and remains after the change. The peers
+/// must prove that they have that key. Null if no proof is needed.
 /// </param>
 internal sealed record InspectChange(long Id, IReadOnlyList<(Resource? Now, Resource Next)> Resources, int? Key)
     : ConfigurationCall(Id);
@@ -70,7 +78,8 @@ internal sealed record FileTried(long Id, string Error = "", string Doubt = "", 
 
 /// <summary>Prepares to run a revision: loads its keys, and tests whether its network addresses can be used.</summary>
 /// <param name="IsLive">
-/// The revision is applied without a restart, so from now on the node sends with the key that remains valid.
+/// Whether the revision is applied without a restart. If so, the node from now on encrypts its messages with a key
+/// that remains valid in the new revision.
 /// </param>
 internal sealed record PrepareRevision(long Id, ParsedFile File, bool IsLive) : ConfigurationCall(Id);
 
@@ -96,14 +105,14 @@ internal sealed record InstallRevision(long Id, ParsedFile File, ClusterConfigur
 internal sealed record RevisionInstalled(long Id, string Error = "") : Reply(Id);
 
 /// <summary>
-/// Stores, beside the cluster file, which cluster and generation the file belongs to. The next start reads this record
-/// as <see cref="Started.Evidence"/>, even if the data directory is lost.
+/// Stores the evidence, which is the id and the generation of the cluster that the cluster file belongs to. It is
+/// stored beside that file, so the next start finds it (<see cref="Started.Evidence"/>) even without a data directory.
 /// </summary>
 internal sealed record KeepEvidence(long Id, Evidence Evidence) : ConfigurationCall(Id)
 {
     /// <summary>
-    /// Whether the environment first removes the mark that identifies the cluster file as a revision. It then starts a
-    /// new incarnation.
+    /// Whether the environment first removes the mark that identifies the cluster file as a committed revision, as when
+    /// that revision belongs to another cluster. The node then restarts with the same file, but without a revision.
     /// </summary>
     public bool DropsRevision { get; init; }
 }
@@ -118,6 +127,8 @@ internal enum FileState
 
     /// <summary>The file is that of an earlier revision.</summary>
     Outdated,
+
+    /// <summary>The file was changed by hand.</summary>
     Edited,
     Unreadable,
 

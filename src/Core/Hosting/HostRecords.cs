@@ -7,6 +7,7 @@ namespace Ocf.Hosting;
 /// Records the node's current incarnation. It is written before anything is sent, so no incarnation number is used
 /// twice.
 /// </summary>
+/// <param name="Incarnation">The number of the current incarnation.</param>
 /// <param name="Self">The node that the store belongs to.</param>
 /// <param name="Members">The names of all configured nodes, by node number; empty for an unused number.</param>
 /// <param name="HadOtherNodes">The set of configured nodes has changed since this store was created.</param>
@@ -27,6 +28,7 @@ public sealed partial record BootRecord(
 [Wire(40, 33), Since(FeatureLevel.Generations)]
 internal sealed partial record GenerationRecord(ClusterGeneration Generation) : Record, ILevelRecord
 {
+    // The protocol level that a program must support to start on a store with this record.
     int ILevelRecord.Level => Generation.Ancestors.Count > 0 ? FeatureLevel.Ancestry : FeatureLevel.Generations;
 }
 
@@ -38,22 +40,26 @@ internal sealed partial record GenerationRecord(ClusterGeneration Generation) : 
 internal sealed partial record IdentityRecord(ClusterIdentity Cluster) : Record;
 
 /// <summary>
-/// Records that this node stands down, because other nodes have served an unrelated history. <c>To</c> is the set of
-/// those nodes.
+/// Records that this node stands down, because other nodes have run the cluster with a history that is unrelated to
+/// this node's. <c>To</c> is the set of those nodes.
 /// </summary>
-/// <param name="Generation">The node's generation when it wrote this. The record is ignored in any other.</param>
+/// <param name="Generation">
+/// The node's generation when it wrote this record. In any other generation the record is ignored.
+/// </param>
 [Wire(40, 34), Since(FeatureLevel.Identity)]
 internal sealed partial record YieldRecord(ulong Generation, NodeSet To) : Record;
 
 /// <summary>
-/// The newest report that this node has received about its own membership stage, such as learner or removed. A removed
-/// node stands down at each start.
+/// The node's own membership stage, such as learner or removed, from the newest <c>StageReport</c> message that it has
+/// received. If the stage is "removed", the node stands down at each start.
 /// </summary>
-/// <param name="Generation">The node's generation when it wrote this. The record is ignored in any other.</param>
-/// <param name="Revision">
-/// The revision in the report; zero if the node has left for a removal that was not committed yet.
+/// <param name="Generation">
+/// The node's generation when it wrote this record. In any other generation the record is ignored.
 /// </param>
-/// <param name="Position">The position in the report, which orders the reports of one revision.</param>
+/// <param name="Revision">
+/// The revision that the message names. Zero if the node has recorded its own removal before that was committed.
+/// </param>
+/// <param name="Position">The position that the message names, which orders the messages of one revision.</param>
 [Wire(40, 35), Since(FeatureLevel.Stages)]
 internal sealed partial record StageRecord(NodeStage Stage, ulong Generation, ulong Revision, ulong Position)
     : Record, ILevelRecord

@@ -25,8 +25,9 @@ internal static class Incarnations
     private const ulong MaxRandomStep = 1024;
 
     /// <summary>
-    /// Whether the number is low enough to accept. A node that is remembered with a higher one could never be a member
-    /// again.
+    /// Whether a peer's incarnation number is low enough to accept. If the members remembered an absurdly high number,
+    /// the node could never exceed it, and so never be a member again. The limit leaves room for restarts after a
+    /// report of <see cref="MaxReported"/>.
     /// </summary>
     public static bool IsPlausible(ulong incarnation) => incarnation < 2 * MaxReported;
 
@@ -38,6 +39,8 @@ internal static class Incarnations
     {
         var millisecondsPerUnit = ClockUnit.Ticks / TimeSpan.TicksPerMillisecond;
         var unitsSince2020 = (unixMilliseconds - Year2020UnixMilliseconds) / millisecondsPerUnit;
+
+        // Cap the result, so that a clock that is far in the future leaves room for higher numbers.
         return (ulong)Math.Clamp(unitsSince2020, 1, MaxReported / 2);
     }
 

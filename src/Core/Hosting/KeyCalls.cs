@@ -56,7 +56,9 @@ internal sealed record ReadRetiredKey(long Id, string File) : ConfigurationCall(
 internal sealed record RetiredKeyRead(long Id, Payload Key) : Reply(Id);
 
 /// <summary>Asks the environment to generate a new cluster key, and to encrypt it for each receiver.</summary>
-/// <param name="Present">The key file of <c>Revision</c>. The new key file is placed beside it.</param>
+/// <param name="Present">
+/// The path of the key file that <c>Revision</c> of the cluster file uses. The new key file is placed beside it.
+/// </param>
 /// <param name="Receivers">The <see cref="KeyResult.PublicKey"/> of each node that is to get the key.</param>
 internal sealed record MakeKey(long Id, string Present, ulong Revision, IReadOnlyList<Payload> Receivers)
     : ConfigurationCall(Id);

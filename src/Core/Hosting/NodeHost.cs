@@ -15,12 +15,16 @@ namespace Ocf.Hosting;
 /// component that receives the event inherits this dependency. So what the component sends waits both for the causes
 /// of its events and for its own writes. A component marked <see cref="ComponentKind.HearsLate"/>, such as liveness,
 /// receives an event only once the event's cause is durable, so a heartbeat never waits for a disk.
-/// <para>
-/// There are three exceptions to the wait. An answer that only reports an observation never waits. Neither does an
-/// answer that revokes something, such as a lock. And a message or answer marked <c>MayOvertake</c> does not wait for
-/// its component's own records that are marked <c>MayBeOvertaken</c>: for example, the log's leader sends a client's
-/// change to the followers while it is still writing that change itself.
-/// </para>
+/// <para>There are three exceptions to the wait:</para>
+/// <list type="bullet">
+/// <item>An answer that only reports an observation never waits.</item>
+/// <item>An answer that revokes something, such as a lock, never waits.</item>
+/// <item>
+/// A message or answer marked <c>MayOvertake</c> does not wait for its component's own records that are marked
+/// <c>MayBeOvertaken</c>. For example, the log's leader sends a client's change to the followers while it is still
+/// writing that change itself.
+/// </item>
+/// </list>
 /// <para>
 /// This folder runs the components of a node, in production and in the simulator alike. <c>Stack</c> makes each from
 /// its <c>ComponentKind</c>, and <c>NodeHost</c> steps them and delivers their events by <c>Routes</c>.
@@ -164,8 +168,8 @@ public sealed class NodeHost
             lastIncarnation, leastIncarnation, Speaks.Contains(FeatureLevel.Identity) ? Entropy : 0);
         _bootRecord = StoreOwnership.CreateBootRecord(lastBoot, incarnation, level, Self, configuration);
 
-        // A refusal by the peers shows that the node has run on another store since this store was created. So this
-        // incarnation counts as the first one on this store.
+        // If the peers have refused the last incarnation, the node has run on another store since this store was
+        // created. So this incarnation counts as the first one on this store (FirstLife).
         if (IncarnationKnownToPeers > 0) _bootRecord = _bootRecord with { FirstLife = incarnation };
         Write(_bootRecord);
         var generation = records.OfType<GenerationRecord>().SingleOrDefault()?.Generation;
@@ -354,6 +358,7 @@ public sealed class NodeHost
         // Refresh the date in a Started event. A component assumes that the date matches the time of its step, and
         // earlier components may have taken seconds to start.
         if (@event is Started { Date: not 0 } started) @event = started with { Date = _ports.Clock.Date };
+        // A hosted message needs facts that only the host knows.
         if (@event is HostedMessage hosted) @event = hosted with { Host = Facts };
         var input = new Input(_ports.Clock.Now, from, @event);
         Steps++;
@@ -363,6 +368,7 @@ public sealed class NodeHost
         // The component inherits the event's dependency.
         if (cause > _requiredWrite[component]) _requiredWrite[component] = cause;
         if (cause > _requiredWriteIfOvertaking[component]) _requiredWriteIfOvertaking[component] = cause;
+        // An implausible message from a peer is reported, and never reaches the component.
         if (from != Self && @event is Message { IsPlausible: false } implausible)
             _effects.ReportInvalid(from, implausible);
         else _stack.Components[component].Step(input, _effects);
@@ -454,7 +460,6 @@ public sealed class NodeHost
     }
 
     /// <summary>
-    /// Holds an effect until a write is durable. Its age counts from when the disk went silent, not from now: since
     /// Holds an effect until a write is durable. If the queue is full, a client's call is ended as lost, and any other
     /// effect halts the node.
     /// <para>

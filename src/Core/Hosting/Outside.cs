@@ -4,7 +4,7 @@ using Ocf.Resources;
 
 namespace Ocf.Hosting;
 
-/// <summary>The actions that a fencing device can be asked to perform (FenceAgentAPI).</summary>
+/// <summary>The actions that a fencing device can be asked to perform, after ClusterLabs' FenceAgentAPI.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum PowerAction
 {
@@ -22,7 +22,8 @@ public enum PowerAction
     KeepOn,
 
     /// <summary>
-    /// Writes a poison pill to the shared disk, for a node's incarnations up to <see cref="PowerCall.Life"/>.
+    /// Writes a poison pill to the shared disk. The pill orders the target's incarnations to end, up to and including
+    /// the one whose number is in <see cref="PowerCall.Life"/>.
     /// </summary>
     Condemn,
 
@@ -31,8 +32,8 @@ public enum PowerAction
 }
 
 /// <summary>
-/// A fencing device's result. Only <see cref="Off"/> proves that a node is off. Despite its name, that value also
-/// reports the success of other actions.
+/// A fencing device's result. Despite its name, <see cref="Off"/> reports the success of any action. No other value can
+/// prove that a node is off.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum PowerOutcome
@@ -60,9 +61,9 @@ public sealed record PowerCall(long Id, FencingDevice Device, NodeId Target, Pow
     : Request
 {
     /// <summary>
-    /// For <see cref="PowerAction.Condemn"/>, the last incarnation that must end, or zero if it is not known. For
-    /// <see cref="PowerAction.ReadSentence"/>, the incarnation that registers as the reader of the disk, or zero for
-    /// none.
+    /// An incarnation number. For <see cref="PowerAction.Condemn"/>, it is the last incarnation that must end, or zero
+    /// if that is not known. For <see cref="PowerAction.ReadSentence"/>, it is the incarnation that registers on the
+    /// disk as the reader of its node's pill, or zero for none.
     /// </summary>
     public ulong Life { get; init; }
 
@@ -91,7 +92,10 @@ public sealed record PowerReply(long Id, PowerOutcome Outcome, string Reason) : 
     /// </summary>
     public ulong Life { get; init; }
 
-    /// <summary>For a poison pill, the last incarnation of the target that has registered on this disk.</summary>
+    /// <summary>
+    /// An incarnation number. For a poison pill, it is the last incarnation of the target that has registered on this
+    /// disk as the reader of its pill.
+    /// </summary>
     public ulong Reader { get; init; }
 
     /// <summary>
@@ -191,8 +195,8 @@ public sealed record AgentCall(long Id, Resource Definition, AgentAction Action,
     public int Depth { get; init; }
 
     /// <summary>
-    /// The clone notification data, for <see cref="AgentAction.Notify"/> and for the action that the peers were
-    /// notified of.
+    /// The clone notification data: which instances of the clone are changing. It is set for
+    /// <see cref="AgentAction.Notify"/>, and also for the action, such as a start, that the notification announces.
     /// </summary>
     public PeerNews? News { get; init; }
 

@@ -27,13 +27,17 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     public const int MaxWaiting = 1024;
 
     /// <summary>
-    /// The most answers that may wait for all of a client's group memberships together, as a multiple of
-    /// <see cref="MaxWaiting"/>. Each membership also has its own quota (a "room") of <see cref="MaxWaiting"/> answers,
-    /// so that one busy group does not make the client lose its quiet groups. All answers still share one queue, so a
-    /// second busy group can exceed its quota while its answers wait behind those of the first.
+    /// The factor that limits the queued answers of all of a client's group memberships together, to this many times
+    /// <see cref="MaxWaiting"/>.
     /// </summary>
+    /// <remarks>
+    /// Each membership also has its own quota of <see cref="MaxWaiting"/> answers, so that one busy group does not make
+    /// the client lose its quiet groups. All answers still share one queue, so a second busy group can exceed its quota
+    /// while its answers wait behind those of the first.
+    /// </remarks>
     public const int OwnRooms = 32;
 
+    /// <summary>The start of the refusal for a user who lacks access. The needed access level is appended.</summary>
     public const string NotAllowed = "this user may not: 'access' in the cluster file says which groups may";
 
     /// <summary>
@@ -42,8 +46,8 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     private const int ExtraQuotaPerCall = 8;
 
     /// <summary>
-    /// The group memberships of a read-only user share <see cref="MaxWaiting"/> answers. When these are used up, a
-    /// membership with fewer queued answers than this may still add more, up to a total of twice <c>MaxWaiting</c>.
+    /// The number of queued answers below which a group membership of a read-only user counts as quiet. Such a user's
+    /// memberships may queue <see cref="MaxWaiting"/> answers in all, but a quiet one may raise that total to double.
     /// </summary>
     private const int ReadOnlyReserve = MaxWaiting / OwnRooms;
 
@@ -113,7 +117,10 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     /// </summary>
     public bool IsHopeless => _unreportedLosses.Count >= MaxUnreportedLosses;
 
-    /// <summary>Handles a frame from the client: validates and opens a call, or cancels one.</summary>
+    /// <summary>
+    /// Handles a frame from the client. A frame with a request opens a call or is refused. A frame without a request
+    /// cancels its call.
+    /// </summary>
     /// <param name="ask">The frame; null if this release could not decode its bytes.</param>
     /// <returns>The event to deliver to the components; null for none.</returns>
     public Event? Take(ClientAsk? ask)
@@ -129,6 +136,8 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
         var isAllowed = access >= request.Needs;
         if (!isAllowed)
             return Refuse(call, ClientStatus.Forbidden, $"{NotAllowed} {request.Needs.ToString().ToLowerInvariant()}");
+
+        // The number of an abandoned call must not be reused, because its last answer may still arrive.
         if (call <= _highestAbandonedCall || _openCalls.Contains(call))
         {
             var why = $"the number of a call is above {_highestAbandonedCall} here, and no other open call has it";
@@ -141,6 +150,8 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
             return Refuse(call, ClientStatus.Invalid, "no component of this node takes that request");
         if (isRemote && !routes.Kinds[routes.OwnerOf(request.Tag)].RunsOnRemoteNodes)
             return Refuse(call, ClientStatus.Invalid, "a remote node only runs resources: ask on a member");
+
+        // The request is admitted. Only a request to join a process group has a quota of its own.
         _openCalls.Add(call);
         if (request.HasOwnQuota) _membershipQuotas[call] = new Room();
         _hasNeededUseAccess |= request.Needs >= ClientAccess.Use;
@@ -215,6 +226,7 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
 
         // The other quotas belong to group memberships, which have a limit each and a combined limit.
         if (quota.QueuedCount >= MaxWaiting) return true;
+        // The queue holds the frames of the common quota, of the loss notices, and of the memberships.
         var queuedForAllMemberships = _queuedFrames.Count - _commonQuota.QueuedCount - _lossNoticeQuota.QueuedCount;
         if (access >= ClientAccess.Use) return queuedForAllMemberships >= OwnRooms * MaxWaiting;
 

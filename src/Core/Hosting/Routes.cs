@@ -4,7 +4,8 @@ namespace Ocf.Hosting;
 
 /// <summary>
 /// The routing table of a node: which components subscribe to which events, and which own which messages (paper 4.1).
-/// It is derived from the kinds alone, so all nodes and incarnations that run the same kinds share it.
+/// It is derived from the component kinds (the static descriptions of the components) alone, so all nodes and
+/// incarnations that run the same kinds share it.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Routes
@@ -40,6 +41,8 @@ public sealed class Routes
                where !type.IsSubclassOf(typeof(ClientRequest))
                select new Route(type, FindSubscribers(type)),
         ];
+
+        // The link is the only component that subscribes to outgoing messages.
         Link = HearersOf(typeof(Outgoing)) is [var link] ? link : -1;
     }
 
@@ -98,8 +101,10 @@ public sealed class Routes
     }
 
     private int[] FindSubscribers(Type type) =>
-        [.. Enumerable.Range(0, Kinds.Length)
-            .Where(i => Kinds[i].Hears.Any(subscribedType => subscribedType.IsAssignableFrom(type)))];
+        [.. Enumerable.Range(0, Kinds.Length).Where(i => SubscribesTo(Kinds[i], type))];
+
+    private static bool SubscribesTo(ComponentKind kind, Type type) =>
+        kind.Hears.Any(subscribedType => subscribedType.IsAssignableFrom(type));
 
     /// <summary>Builds and validates the routes of the events that a kind declares.</summary>
     private Route[] BuildRoutes(ComponentKind kind)
@@ -115,6 +120,7 @@ public sealed class Routes
             routes.Add(new Route(raised, subscribers));
         }
 
+        // Tells lists the events that are meant only for observers, so no component may subscribe to them.
         foreach (var observedType in kind.Tells)
         {
             if (FindSubscribers(observedType).Length > 0)

@@ -2,7 +2,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Hosting;
 
-/// <summary>The components of one incarnation of a node, made from their kinds (paper 4.1).</summary>
+/// <summary>
+/// The components of one incarnation of a node, lowest layer first (paper 4.1). Each is created by its
+/// <see cref="ComponentKind"/>.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Stack
 {
@@ -35,6 +38,7 @@ public sealed class Stack
                 (component, i) => routes.Kinds[i].RunsOnRemoteNodes ? component : new AbsentComponent())];
     }
 
+    /// <summary>The component kinds, and the routing of events between them.</summary>
     public Routes Routes { get; }
 
     /// <summary>The node identity and configuration from which the components were created.</summary>

@@ -4,9 +4,9 @@ using Ocf.Kernel;
 namespace Ocf.Hosting;
 
 /// <summary>
-/// Checks for <see cref="NodeHost"/> whether a node may use a store, and builds its boot record. The store remembers
-/// protocol promises and fenced nodes by node number, so a number must not pass to another node while the store still
-/// knows the previous owner.
+/// Checks for <see cref="NodeHost"/> whether a node may use a store (its data directory), and builds the boot record,
+/// which says which node owns the store and which nodes it knew. The store remembers protocol promises and fenced nodes
+/// by node number, so a number must not pass to another node while the store still knows the previous owner.
 /// </summary>
 internal static class StoreOwnership
 {
@@ -21,8 +21,8 @@ internal static class StoreOwnership
     }
 
     /// <summary>
-    /// Builds the start event from a boot record. The store's number is its first incarnation minus one, so a store
-    /// that began with incarnation 1 has number 0, which takes no bytes in a message.
+    /// Builds the start event from a boot record. The event identifies the store by a number: the store's first
+    /// incarnation (<c>FirstLife</c>) minus one. So the common case is 0, which needs no bytes in a message.
     /// </summary>
     public static Started CreateStartedEvent(BootRecord boot) =>
         new(boot.Incarnation, Records: []) { HadOtherNodes = boot.HadOtherNodes, Store = boot.FirstLife - 1 };
@@ -77,8 +77,8 @@ internal static class StoreOwnership
     {
         if (lastBoot is null || level < FeatureLevel.StoreNumbers) return incarnation;
 
-        // FirstLife is zero if the last incarnation started below that level, where it could not write the field. That
-        // incarnation then counts as the first.
+        // FirstLife is zero if the last incarnation started below the level StoreNumbers, where it could not write the
+        // field. That incarnation then counts as the first.
         return lastBoot.FirstLife > 0 ? lastBoot.FirstLife : lastBoot.Incarnation;
     }
 }

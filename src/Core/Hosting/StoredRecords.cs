@@ -16,7 +16,7 @@ public sealed class StoredRecords
     public const int MaxLength = 64 << 20;
 
     /// <summary>
-    /// Files below this length are never compacted, so that a small store does not write everything twice.
+    /// Files below this length are never compacted ("folded"), so that a small store does not write everything twice.
     /// </summary>
     public const int MinFold = 1 << 20;
 
@@ -49,6 +49,7 @@ public sealed class StoredRecords
     /// <summary>Whether files of that length hold so much obsolete data that they should be compacted.</summary>
     public bool IsOutgrownBy(long length) => length > Math.Max(MinFold, 4 * Length);
 
+    /// <summary>Stores one record, or deletes a range of records.</summary>
     public void Apply(in StoreChange change)
     {
         Invariant.That(change.Key.Key <= change.Last);
@@ -58,11 +59,17 @@ public sealed class StoredRecords
             _entriesByTag.Add(change.Key.Tag, entries);
         }
 
-        // The change replaces or deletes the entries from first up to, but not including, end.
+        // Find the old entries whose keys are in the change's range, which for a write is a single key. They lie from
+        // removeStart up to, but not including, removeEnd.
         var removeStart = FindLowerBound(entries, change.Key.Key);
         var removeEnd = removeStart;
-        for (; removeEnd < entries.Count && entries[removeEnd].Key <= change.Last; removeEnd++)
+        while (removeEnd < entries.Count && entries[removeEnd].Key <= change.Last)
+        {
             Length -= StoreChange.HeaderLength + entries[removeEnd].Bytes.Length;
+            removeEnd++;
+        }
+
+        // A write has bytes, and a deletion has none.
         if (change.Bytes is { } bytes)
         {
             var entry = new Entry(change.Key.Key, bytes);

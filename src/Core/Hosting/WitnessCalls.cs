@@ -4,6 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Hosting;
 
 /// <summary>A request to something outside the cluster that helps to decide quorum (paper 4.2.4).</summary>
+/// <remarks>The node's host carries out the call, through an adapter that is called a port.</remarks>
 /// <param name="Timeout">The time within which the port always replies.</param>
 internal abstract record WitnessCall(long Id, TimeSpan Timeout) : Request;
 

@@ -32,7 +32,8 @@ public abstract record ClientRequest : Message
     public bool IsRestricted { get; init; }
 
     /// <summary>
-    /// Whether the request is also unrestricted for the monitor's user, which needs some secrets for alerts.
+    /// Whether <see cref="IsRestricted"/> is also false for the user of Ocf's monitor, which needs some secrets for
+    /// alerts.
     /// </summary>
     internal virtual bool IsUnrestrictedForMonitor => false;
 
@@ -66,7 +67,8 @@ public abstract record ClientAnswer : Message
     public sealed override Channel Channel => Channel.Local;
 
     /// <summary>
-    /// Whether the answer revokes something that another client may get next. Such an answer never waits for the disk.
+    /// Whether the answer revokes something that another client may get next. Other answers wait for the node's pending
+    /// disk writes, but a revocation is sent at once.
     /// </summary>
     internal virtual bool IsRevocation => false;
 

@@ -5,7 +5,7 @@ namespace Ocf.Kernel;
 /// earlier ones, so nodes of different generations never work together. A node changes its generation by a restart.
 /// </summary>
 /// <param name="Number">
-/// The generation's number, which is greater than the ids of all earlier views, and less than those of its own views.
+/// The generation's number. It is greater than the epochs of all earlier views, and less than those of its own views.
 /// </param>
 /// <param name="Parent">The number of the generation that was recovered. A cluster is founded as generation 0.</param>
 /// <param name="Founders">The members that supply the initial state. The first quorum needs all of them.</param>

@@ -1,9 +1,10 @@
 namespace Ocf.Kernel;
 
 /// <summary>
-/// The protocol level that each feature needs. Code compares a level only with these constants, so the uses of a
-/// level's constants show everything that changes in a rolling upgrade to that level. Each constant, with its comment,
-/// is a row of docs/reference/protocol-levels.md.
+/// The protocol level that each feature needs. A cluster uses a feature only once all its nodes support that level.
+/// Code compares a level only with these constants, so their uses show all that changes in a rolling upgrade.
+/// This is a lookup table: docs/reference/protocol-levels.md is generated from it, with one row for each constant and
+/// its trailing comment.
 /// </summary>
 internal static class FeatureLevel
 {

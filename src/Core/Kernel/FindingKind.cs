@@ -22,6 +22,7 @@ internal sealed class FindingKind(string code, string template, string remedy)
 
     public HealthLevel Level { get; init; } = HealthLevel.Warning;
 
+    /// <summary>How the text is worded. By default it is a predicate, such as "has a slow disk".</summary>
     public FindingForm Form { get; init; } = FindingForm.Predicate;
 
     /// <summary>The names of the <c>{name}</c> placeholders, in their order in the template and the remedy.</summary>

@@ -203,7 +203,8 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
                 break;
         }
 
-        // At a protocol level without locks, the other members cannot be asked for theirs.
+        // At a protocol level without locks, the other members cannot be asked for their locks. So a query that lists
+        // locks is answered with this node's locks alone.
         if (_isProtocolLevelTooLow) _listQueries.AnswerWithLocalLocks(_localLister, input.Now, effects);
 
         // This node opens as a master once it has every member's locks, and no other node can hold any.
@@ -338,12 +339,13 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
             case LocksDecided decided:
                 OnDecisions(from, decided, _viewState, now, effects);
                 break;
+            // The master recalls a name. Delegation is the fencing token of the grant that delegated the name.
             case NameRecalled recalled when _delegatedNames.IsDelegatedBy(recalled.Name, recalled.Delegation):
                 Invariant.That(from == LockMasterSelector.MasterOf(recalled.Name, _viewState.View));
                 _viewState.ReturnDelegatedName(recalled.Name, effects);
                 break;
             case NameRecalled:
-                break; // The name was already returned, because this node had too many.
+                break; // This node has already returned the name unasked, because it had too many delegated names.
             case LockListWanted request:
                 effects.Send(from, new LockListTold(request.View, request.Number, _localLister.List(request, now)));
                 break;
@@ -351,6 +353,7 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
                 _listQueries.OnAnswer(from, response, NamesOf(AbsentLockHolders), effects);
                 break;
             case DeadlockFound found:
+                // The coordinator has chosen a request of this node as the victim. Ignore that if it no longer waits.
                 if (_pendingRequests.FindWaiting(found.Number, requestNumber: found.Turn) is not { } victim) break;
                 Invariant.That(from == _viewState.View.Coordinator);
                 _localLister.AddVictim(victim, found.Cycle, now);
@@ -415,6 +418,7 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
     /// </summary>
     private void OnDecisions(NodeId from, LocksDecided decided, LockViewState viewState, Instant now, Effects effects)
     {
+        // News is the list of the decisions.
         foreach (var decision in decided.News)
         {
             var isValid = _pendingRequests.IsValidDecision(from, decision)

@@ -93,6 +93,7 @@ internal sealed class LockViewState(
     {
         Invariant.That(grant.Outcome == LockOutcome.Granted);
         Master.AdvanceTokenCounter(grant.Token);
+        // Delegated holds the delegated name, or is empty for an ordinary grant.
         if (grant.Delegated != "") Master.AcceptDelegation(grant, locks.Find(grant.Number), effects);
     }
 
@@ -107,7 +108,8 @@ internal sealed class LockViewState(
     /// <summary>Whether a message is consistent with this master's state.</summary>
     public bool IsConsistent(NodeId from, LockMessage message) => message switch
     {
-        // Locks are reported only on request. A part that is not the expected one is ignored later, so needs no check.
+        // A member reports its locks only on request, in several parts. An unexpected part is ignored later, so only
+        // the expected part needs a check.
         LocksBrought report =>
             Collector.HasStarted && (!Collector.IsExpectedPart(from, report) || Master.CanRestore(from, report)),
 
@@ -119,12 +121,16 @@ internal sealed class LockViewState(
         _ => true,
     };
 
-    /// <summary>Whether a grant has a token of this view, and delegates no name that this node already has.</summary>
+    /// <summary>
+    /// Whether a grant has a fencing token of this view, and does not delegate a name that is already delegated to this
+    /// node.
+    /// </summary>
     public bool IsConsistent(LockNews grant) =>
         Master.IsValidToken(grant.Token) && !delegatedNames.Contains(grant.Delegated);
 
     /// <summary>
-    /// Handles a member's message to this node as a master, or its request for this node's locks and waits.
+    /// Handles a member's message to this node as a master, or its request for this node's locks. Also handles the
+    /// deadlock search, in which the coordinator asks each member which locks wait for which (<c>WaitsWanted</c>).
     /// </summary>
     /// <param name="locks">The locks of clients on this node.</param>
     public void OnMessage(Instant now, NodeId from, LockMessage message, OwnLockTable locks, Effects effects)

@@ -15,7 +15,9 @@ namespace Ocf.Monitoring;
 /// <param name="Text">A self-contained, human-readable description in one line.</param>
 /// <param name="At">The time in milliseconds since 1970, on the clock of the observing node.</param>
 /// <param name="Incarnation">The incarnation of the observing node.</param>
-/// <param name="NodeSequence">Grows within the incarnation; zero for a change that a monitor has added.</param>
+/// <param name="NodeSequence">
+/// The change's number, which grows within the incarnation; zero if the monitoring client has added the change itself.
+/// </param>
 /// <param name="View">The observing node's view after the change; zero without one.</param>
 /// <param name="NodeNumber">The number of <paramref name="Node"/>; absent if that node has been removed.</param>
 /// <param name="Count">A number whose meaning depends on the kind.</param>

@@ -6,8 +6,8 @@ namespace Ocf.Monitoring;
 
 /// <summary>
 /// Subscribes to the changes that this node observes. The node answers at once from its history, then with each change,
-/// and at least every second. It needs neither quorum nor a disk. Beyond 64 such calls on a node, a call ends after the
-/// history.
+/// and at least every second. It needs neither quorum nor a disk. If a node already has 64 subscriptions, a further one
+/// gets the history and then ends.
 /// </summary>
 /// <param name="Incarnation">
 /// The node's incarnation that <c>After</c> refers to. If the node is in another, it sends its whole history.

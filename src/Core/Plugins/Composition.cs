@@ -18,12 +18,9 @@ namespace Ocf.Plugins;
 /// in <see cref="Kinds"/>; everything else about it is in its own folder.
 /// </summary>
 /// <remarks>
-/// A kind describes one implementation of a component. Its role is the job that it does in a node, such as quorum.
-/// Several kinds may share a role, and a cluster runs one of them. Routes say which kinds receive each event.
-/// <para>
-/// This folder decides what a node consists of. <c>Composition</c> chooses the components, and <c>PluginAttribute</c>
-/// marks an assembly that supplies one. <c>LifeSettings</c> tells which changes of the configuration need a restart.
-/// </para>
+/// A component is a part of a node, such as membership or the fencer. Its role is the job that it does, such as quorum.
+/// A kind describes one implementation of a role: several kinds may share a role, and a cluster runs one of them. A
+/// plug-in is a kind that is not built in. Routes say which kinds receive each event.
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class Composition
@@ -129,10 +126,13 @@ public static class Composition
                 throw new CompositionFault(
                     $"'{kind}' does not implement {requiredInterface}, as every '{kind.Role}' must");
 
-            // A quorum component that is not the built-in one must not be combined with quorum rules that go beyond a
-            // plain majority or 'two-node', because only the built-in one applies them.
+            // Only the built-in quorum component applies zones and the other rules beyond a plain majority or
+            // 'two-node'. A replacement would silently ignore them, so it is refused.
             var replacesQuorum = kind.Role == NodeQuorum.Majority.Role && kind.Create != NodeQuorum.Majority.Create;
-            if (replacesQuorum && !PairRules.HalfHasQuorum(configuration) && Electorate.IsNeededBy(configuration))
+            if (!replacesQuorum) continue;
+            var isTwoNode = PairRules.HalfHasQuorum(configuration);
+            var hasExtraQuorumRules = !isTwoNode && Electorate.IsNeededBy(configuration);
+            if (hasExtraQuorumRules)
                 throw new CompositionFault($"'{kind}' would ignore the zones and the rules under 'quorum'");
         }
     }
@@ -171,7 +171,10 @@ public static class Composition
     public static Routes RoutesOf(ClusterConfiguration configuration) =>
         RoutesByConfiguration.GetValue(configuration, configuration => GetOrCreateRoutes(For(configuration)));
 
-    /// <summary>Creates the components of one incarnation of a node.</summary>
+    /// <summary>
+    /// Creates the components of one incarnation of the node <paramref name="self"/>. If <paramref name="replace"/> is
+    /// given, the component that it returns is used instead of each one that was created.
+    /// </summary>
     public static Stack Build(
         ClusterConfiguration configuration,
         NodeId self,

@@ -32,11 +32,12 @@ public static class LifeSettings
     {
         var paths = FindRestartSettingsAtLevelTwo(current, next);
 
-        // The strict result stands if a node may run an earlier release, if a plug-in may rely on the restarts of such
-        // a release, or if the change renumbers nodes or takes the majority from the current members.
-        var usesStrictRules =
-            level < FeatureLevel.ChangesInView || HasPlugin(current) || RenumbersNodes(current, next)
-                || WouldLoseMajority(current, next);
+        // A running node can apply more changes from the level ChangesInView on. Even then the strict result stands if
+        // a plug-in may rely on the restarts, or if the change renumbers nodes or costs the members their majority.
+        var usesStrictRules = level < FeatureLevel.ChangesInView
+            || HasPlugin(current)
+            || RenumbersNodes(current, next)
+            || WouldLoseMajority(current, next);
         if (usesStrictRules) return paths;
 
         // The test is made in both directions, because a node or device may exist in only one of the configurations.
@@ -86,6 +87,7 @@ public static class LifeSettings
     private static bool WouldLoseMajority(ClusterConfiguration current, ClusterConfiguration next) =>
         current.MemberNodes.Count > 1 && !new Votes(next.Nodes).IsMajority(current.MemberNodes);
 
+    /// <summary>Whether the cluster has a component that is not among the built-in kinds.</summary>
     private static bool HasPlugin(ClusterConfiguration cluster) =>
         Composition.For(cluster).Any(kind => !Composition.Kinds.Contains(kind));
 
@@ -103,7 +105,7 @@ public static class LifeSettings
     }
 
     /// <summary>
-    /// Returns the differing settings that need a restart under the stricter rules of protocol level 2.
+    /// Returns the differing settings that need a restart under the strict rules, those of protocol level 2.
     /// </summary>
     private static IReadOnlyList<string> FindRestartSettingsAtLevelTwo(
         ClusterConfiguration current, ClusterConfiguration next)
@@ -139,8 +141,8 @@ public static class LifeSettings
         ClusterConfiguration first, ClusterConfiguration second, bool nodeChangeNeedsRestart, SortedSet<string> paths)
     {
         var kinds = Composition.For(first);
-        // A plug-in that does not handle Reconfigured never learns of a change, and there is no way to know which
-        // settings it has read.
+        // A plug-in is a kind of component that is not built in. If a plug-in does not subscribe to the event
+        // Reconfigured, it never learns of a change, and there is no way to know which settings it has read.
         var everyChangeNeedsRestart = kinds.Any(kind =>
             !Composition.Kinds.Contains(kind) && !kind.Hears.Contains(typeof(Reconfigured)));
         foreach (var setting in SettingList.Of(first).Except(SettingList.Of(second)))

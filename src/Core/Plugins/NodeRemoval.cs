@@ -49,7 +49,9 @@ public sealed class NodeRemoval(Stack stack, Action<Event> tell)
             _dismissed = dismissed;
             tell(new NodesDismissed(dismissed));
         }
-        return removed.IsEmpty || (dismissed == removed && !HasMemberAmong(removed));
+        if (removed.IsEmpty) return true;
+        var areAllDismissed = dismissed == removed;
+        return areAllDismissed && !HasMemberAmong(removed);
     }
 
     private bool HasMemberAmong(NodeSet nodes) => View?.Nodes.Overlaps(nodes) == true;

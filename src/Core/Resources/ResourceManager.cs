@@ -7,13 +7,14 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Hosts the two components that share the manager's message family: <see cref="ManagerComponent"/>, which decides what
-/// runs where, and <see cref="StatusComponent"/>, which tells clients about it. This class declares their kind, routes
-/// each input to one of them, and offers the manager's state through <see cref="IManager"/>.
+/// Hosts two components: <see cref="ManagerComponent"/>, which decides what runs where, and
+/// <see cref="StatusComponent"/>, which tells clients about it. This class routes each input to one of them, and offers
+/// the manager's state through <see cref="IManager"/>.
 /// </summary>
 /// <remarks>
-/// The status component has no kind of its own, because a message's family selects its receiver, and the status
-/// requests were released in this family. The status component reads the manager, which knows nothing of it.
+/// Each message has a family, a number that selects the receiving component. The status requests were released in the
+/// manager's family, so both components must share one <see cref="Kind"/>. The status component reads the manager's
+/// state, but the manager does not know the status component.
 /// <para>
 /// This folder holds all that concerns resources. <c>Manager</c> and <c>Planning</c> decide, <c>Instantiation</c> runs
 /// the agents, and <c>Fencing</c> isolates lost nodes.
@@ -115,27 +116,32 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, IF
     /// <summary>The number of actions that were sent and have not yet ended.</summary>
     public int PendingActions => Coordinator.Actions.Count;
 
+    /// <summary>Whether everything that can run does, and no action is in progress.</summary>
     public bool IsStable => Coordinator.IsStable;
 
+    /// <summary>Whether the group with this index is meant to be stopped.</summary>
     public bool IsDisabled(int group) => !_manager.Decisions.ShouldRun[group];
 
+    /// <summary>Whether the plan has a step for the group that is under way, or has yet to begin.</summary>
     public bool IsChanging(int group) => Coordinator.Plan.Obstacles[group].Kind == ObstacleKind.WaitsForAction;
 
     public bool IsManaged(int group) => _manager.Decisions.IsManaged[group];
 
+    /// <summary>The operators' lasting decisions, such as standby, moves and bans.</summary>
     public OperatorState Decisions => _manager.Decisions.State;
 
     LifetimeCountdowns IPlanningManager.Countdowns => _manager.Decisions.Countdowns;
 
     ManagerView IPlanningManager.View => _manager.View;
 
-    /// <inheritdoc/>
+    /// <summary>Whether this node has a report from every member, and so knows what each runs.</summary>
     public bool KnowsAll => Overview.HasAllReports;
 
     ClusterOverview IPlanningManager.Overview => Overview;
 
     NodeSet IPlanningManager.DeclaredLostNodes => _manager.Readiness.DeclaredLost;
 
+    /// <summary>The current cluster as input for the scheduler; null without quorum or complete reports.</summary>
     public Scheduling.SchedulerInput? Description =>
         Overview.CurrentSituation is { } situation ? ClusterDescription.Of(situation) : null;
 
@@ -150,16 +156,16 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, IF
     /// <summary>A sentence for an operator: what keeps the group from running in full. Empty if it runs.</summary>
     public string WhyNotRunning(int group) => Overview.ExplainNotRunning(Configuration.Groups[group]);
 
-    /// <inheritdoc/>
+    /// <summary>Explains why the group does not run as it was requested to. Empty if it does.</summary>
     public string WhyNotAsWanted(int group) => Overview.ExplainDeviation(Configuration.Groups[group]);
 
-    /// <inheritdoc/>
+    /// <summary>Returns, for each node, the group's placement score and why it does or does not run there.</summary>
     public IReadOnlyList<PlaceVerdict> WeighPlaces(int group) => Overview.ExplainPlacement(Configuration.Groups[group]);
 
     /// <summary>
     /// Predicts by a dry run the actions that an operator's command would cause. <paramref name="subject"/> is the
-    /// index of the resource or group, and is ignored for a command on a node. Like all predictions here, it returns
-    /// null without quorum, or while a member has not reported.
+    /// index of the resource or group, and is ignored for a command on a node. Like all <c>Foresee</c> methods, it
+    /// returns null without quorum, or while a member has not reported.
     /// </summary>
     public IReadOnlyList<PlannedAction>? Foresee(OperatorActionKind command, NodeId node, int subject) =>
         Foresee(command, node, GetSubjectId(command, subject));
@@ -176,7 +182,10 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, IF
             ? DryRun.SimulateCommand(situation, Decisions, command.Action, node, [subject]).Actions
             : null;
 
-    /// <summary>Predicts the nodes that would be fenced, and the actions, if the ticket had the given state.</summary>
+    /// <summary>
+    /// Predicts the nodes that would be fenced (<c>CutOff</c>) and the actions (<c>Steps</c>), if the ticket
+    /// <paramref name="id"/> had the given state.
+    /// </summary>
     public (NodeSet CutOff, IReadOnlyList<PlannedAction> Steps)? Foresee(string id, Scheduling.TicketState? state)
     {
         if (Overview.CurrentSituation is not { } situation) return null;
@@ -189,7 +198,9 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, IF
         Overview.CurrentSituation is { } situation ? DryRun.SimulateFencing(situation, node).Actions : null;
 
     /// <summary>Predicts what a change to the configuration <paramref name="next"/> would cause.</summary>
-    /// <remarks><paramref name="said"/> has the current attributes, and the date is in seconds since 1970.</remarks>
+    /// <remarks>
+    /// <paramref name="said"/> has the current node attributes, and <paramref name="date"/> is in seconds since 1970.
+    /// </remarks>
     public ForeseenChange? Foresee(
         ClusterConfiguration next, AttributesChanged said, long date, IReadOnlyList<string> toStop) =>
         Overview.CurrentSituation is { } situation

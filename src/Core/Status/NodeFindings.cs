@@ -10,7 +10,8 @@ namespace Ocf.Resources;
 /// <remarks>A finding is a warning with its remedy.</remarks>
 internal sealed class NodeFindings(HostFacts host)
 {
-    // Each kind of finding has a code, a text and a remedy. The Of and About methods fill in its placeholders.
+    // Each kind of finding has a code, a text and a remedy. Of fills in the placeholders, and About does the same and
+    // makes its first argument the finding's subject.
     private static readonly FindingKind AgentMissing = new(
         "agent-missing", "cannot run {agent}", "install the agent on that node, or fix what the text names");
 
@@ -54,6 +55,7 @@ internal sealed class NodeFindings(HostFacts host)
     public IEnumerable<Finding> LocalFindings => WithLocalNode(
     [
         .. Stack.Components.SelectMany(component => ReadFindings(component).Take(StatusSection.MaxWarnings)),
+        // Missing lists the agents that this machine cannot run.
         .. host.Machine.Missing.Select(agent => AgentMissing.Of(agent)), .. Mismatches, .. Concerns,
     ]);
 
@@ -71,7 +73,7 @@ internal sealed class NodeFindings(HostFacts host)
         .Concat(host.Machine.Concerns.Select(
             text => LegacyFindingConverter.Other.Of(text) with { Form = FindingForm.Clause }));
 
-    /// <inheritdoc cref="MachineFacts.Notices"/>
+    /// <summary>The findings that the status mentions, but that do not lower the cluster's health.</summary>
     public IEnumerable<Finding> Notices => Stack.Components.OfType<IFindingSource>().SelectMany(each => each.Notices)
         .Concat(host.Machine.Notices)
         .Select(each => each.Form == FindingForm.OfCluster ? each : each with { Node = LocalNodeName });
@@ -89,8 +91,9 @@ internal sealed class NodeFindings(HostFacts host)
         select UnsupportedCall.About(name.Owner, each.Value ?? "", name.Name));
 
     /// <summary>
-    /// Returns findings about members with a bad link, disk or processor. A dead member counts too, because the view
-    /// without it may take long to form (scenario <c>fencing-waits-no-longer-than-a-token-for-a-slow-member</c>).
+    /// Returns findings about members with a bad link, disk or processor. A member that seems dead is reported too,
+    /// because it may take long until a new view excludes that member
+    /// (scenario <c>fencing-waits-no-longer-than-a-token-for-a-slow-member</c>).
     /// </summary>
     public IEnumerable<Finding> FindImpairedPeers(NodeSet members) => WithLocalNode(
         from watch in Stack.Components.OfType<LivenessWatch>()

@@ -10,6 +10,10 @@ namespace Ocf.Resources;
 /// Builds the status from the components of a node, at one moment. Every output format of the status starts here.
 /// </summary>
 /// <remarks>
+/// <para>
+/// An instance serves one reading. A <i>finding</i> is a problem that a component reports. An <i>obstacle</i> says why
+/// a resource group does not run as requested. A <i>wait</i> says what the cluster is waiting for, with a remedy.
+/// </para>
 /// This folder produces the status of a cluster. <c>StatusRequestHandler</c> serves the requests, and
 /// <c>StatusBuilder</c> reads the components. <c>NodeFindings</c> collects the findings of this node, and
 /// <c>FindingsExchange</c> fetches those of the others. The subfolders derive health, conditions and remedies.
@@ -60,13 +64,15 @@ public sealed class StatusBuilder
         CreateForObserver(host).Read(new GetStatus { IsDetailed = true }, now);
 
     /// <summary>
-    /// Judges health for an observer. The forecast and the findings of other members are left out; they could only make
-    /// the verdict worse.
+    /// Judges health for an observer. The forecast of what a failure would cause is left out, and so are the findings
+    /// of other members. Both could only make the verdict worse.
     /// </summary>
-    internal static HealthVerdict EvaluateHealth(HostFacts host, Instant now) =>
-        new(
-            new ClusterSnapshot(Read(host, now), CreateForObserver(host).ReadFacts(reports: [], NodeSet.Empty)),
-            forecast: []);
+    internal static HealthVerdict EvaluateHealth(HostFacts host, Instant now)
+    {
+        var status = Read(host, now);
+        var facts = CreateForObserver(host).ReadFacts(reports: [], NodeSet.Empty);
+        return new(new ClusterSnapshot(status, facts), forecast: []);
+    }
 
     /// <summary>Returns the waits in an observer's status, for the simulator's operator.</summary>
     internal static IReadOnlyList<AdvisedWait> ReadWaits(HostFacts host) => [.. CreateForObserver(host).FindWaits()];
@@ -103,6 +109,7 @@ public sealed class StatusBuilder
                 [FindingsExchange.ReadLocalFacts(Stack, _view),
                     .. reports.Select(each => each.Facts).OfType<MemberFacts>()],
             Fenced: ((Stack.Of<IFencing>() as Fencer)?.Fenced ?? NodeSet.Empty) - _members,
+            // A device that leaves the power on fences a node by cutting off its storage.
             StorageDevices: [.. _cluster.Fencing.Where(each => each.LeavesPower).Select(each => each.Id)],
             EndOfMaintenance: _cluster.Properties.MaintenanceMode ? _cluster.Properties.EndMaintenanceCommand : "",
             Notices:
@@ -127,7 +134,10 @@ public sealed class StatusBuilder
             (_reportedNodes + Self).Contains(node) ? ReadInstance(node, resource).State : ResourceState.Unknown;
     }
 
-    /// <summary>Builds the answer to a request. A request for selected resources gets no obstacles.</summary>
+    /// <summary>
+    /// Builds the answer to a request. <c>request.Only</c> lists the ids of the selected resources, and is empty to
+    /// select all. A request for selected resources gets no obstacles.
+    /// </summary>
     internal StatusTold Read(GetStatus request, Instant now) => new(
         _cluster.AllNodes.Select(Summarize),
         [.. SelectGroups(request.Only)
@@ -147,10 +157,12 @@ public sealed class StatusBuilder
         return new StatusBuilder(host, cluster, knowsAll ? cluster.AllNodes : NodeSet.Empty);
     }
 
-    /// <summary>Returns the groups that these ids select, in configuration order. No ids select all groups.</summary>
+    /// <summary>Returns the groups that these ids select, in configuration order. An empty list selects all.</summary>
     private IEnumerable<ResourceGroup> SelectGroups(IReadOnlyList<string> ids)
     {
         if (ids.Count == 0) return _cluster.Groups;
+
+        // An id names a unique clone or bundle, or else a group or one of its resources. FindGroupWith may return -1.
         var instanceIndexes = ids.SelectMany(_cluster.InstancesOf).Select(group => group.Index);
         var indexes = instanceIndexes.Union(ids.Select(_cluster.FindGroupWith)).Where(index => index >= 0);
         return indexes.Order().Select(index => _cluster.Groups[index]);
@@ -167,7 +179,7 @@ public sealed class StatusBuilder
         var isComplete = _view is not null && _reportedNodes == _members && _manager.KnowsAll;
         var obstacle = includesObstacle && isComplete ? _manager.WhyNotAsWanted(group.Index) : "";
         var clone = SummarizeClone(group);
-        // A disabled member also disables the members after it, so the enabled ones are a prefix of the group.
+        // Disabling a resource also disables the later resources of its group, so the enabled ones come first.
         var enabledCount = _manager.IsDisabled(group.Index) ? 0 : _manager.Decisions.CountEnabledMembers(group);
         foreach (var (position, resource) in group.Members.Index())
         {
@@ -175,6 +187,7 @@ public sealed class StatusBuilder
             foreach (var node in _reportedNodes + Self)
             {
                 var instance = ReadInstance(node, resource.Index);
+                // An instance that is stopped and has never failed is not listed.
                 if (instance is not { State: ResourceState.Stopped, FailCount: 0 }) instances.Add(instance);
             }
             // A detached node has no daemon, but has reported what it left running.
@@ -229,8 +242,9 @@ public sealed class StatusBuilder
         var pending = fencer.Pending.Select(
             node => new FenceLine(
                 _cluster.NameOf(node), name, Executor: "", Device: "", Attempt: 0, FenceLine.Pending, fencer.Reason));
-        // For the group to be explained, the "places" say why it does or does not run on each node.
-        var places = _cluster.FindGroupWith(explainedId) is >= 0 and var group ? _manager.WeighPlaces(group) : [];
+        // For the group to be explained, find why it does or does not run on each node.
+        var explainedGroup = _cluster.FindGroupWith(explainedId);
+        var places = explainedGroup >= 0 ? _manager.WeighPlaces(explainedGroup) : [];
         var attributes = Stack.Components.OfType<IAttributes>().FirstOrDefault()?.All.Changes ?? [];
         return ReadBasicDetails() with
         {
@@ -249,16 +263,21 @@ public sealed class StatusBuilder
         };
     }
 
+    /// <summary>Returns what the cluster is waiting for, as far as this node can tell.</summary>
     private IEnumerable<AdvisedWait> FindWaits()
     {
         if (_view is null) return [];
         var givenUp = (_manager as IPlanningManager)?.DeclaredLostNodes ?? NodeSet.Empty;
         var recoveryNodes = Stack.Components.OfType<IRecoveryCheck>().FirstOrDefault()?.AcceptingNodes ?? NodeSet.Empty;
         var waitFinder = new Waits(_cluster, Self, _members, givenUp, _manager.Decisions, recoveryNodes);
+
+        // With quorum and complete reports, the waits follow from the plan.
         if (_reportedNodes == _members
             && _manager is IPlanningManager { Overview: { CurrentSituation: { } situation } overview })
             return waitFinder.FindWaits(situation, overview, () => FenceHistory.Of(Stack));
-        // What remains is the wait for quorum, which needs an absent member. A remote node does not judge it.
+
+        // Otherwise only a wait for quorum can be reported. There is none if all configured members are present, and a
+        // remote node does not judge quorum.
         if (Stack.Context.IsRemote || _members.Contains(_cluster.MemberNodes)) return [];
         var quorum = Stack.Of<IQuorum>();
         // Advise nothing if the cluster has a second, diverged history (a rival). Another recovery would split the
@@ -297,6 +316,7 @@ public sealed class StatusBuilder
     {
         foreach (var group in _cluster.Groups)
         {
+            // WordOn returns the operators' overrides for a group.
             var banned = _manager.Decisions.WordOn(group.Id).Banned;
             foreach (var node in _cluster.AllNodes)
             {
@@ -306,10 +326,11 @@ public sealed class StatusBuilder
                     yield return new($"cli-ban-{id}-on-{name}", id, name, Score.MinusInfinity, GetExpiry(id, node));
             }
 
-            // The sign -1 selects the negative scores.
+            // The group's own negative scores, which the sign -1 selects.
             foreach (var ban in ConfiguredLocations.List(_cluster, group, sign: -1)) yield return ban;
         }
 
+        // The negative scores of the cluster's location constraints.
         foreach (var ban in ConfiguredLocations.List(_cluster, sign: -1)) yield return ban;
     }
 
@@ -333,7 +354,8 @@ public sealed class StatusBuilder
     }
 
     /// <summary>
-    /// Returns when an operator's ban from that node expires, or the move if the node is null. Zero means never.
+    /// Returns the date at which an operator's ban of the group from that node expires. If the node is null, returns
+    /// the date at which the group's move expires. Zero means never.
     /// </summary>
     private long GetExpiry(string group, NodeId? banned) => _manager.Decisions.Lifetimes
         .Where(each => each.Group == group && each.Banned == banned)

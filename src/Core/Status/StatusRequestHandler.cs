@@ -22,8 +22,10 @@ internal sealed class StatusRequestHandler(ManagerView view, ClusterOverview ove
 
     private static readonly TimeSpan MaxTimeout = TimeSpan.FromMinutes(1);
 
-    // Each request is queued with two counts from the moment of its arrival: the query rounds begun, and the findings
-    // reports received. Only later rounds and reports may answer it. At its deadline it is answered without them.
+    // The requests that wait for reports, oldest first.
+    // Round: how many rounds of resource reports had begun when the request arrived. Only a later round may answer it.
+    // Arrivals: how many findings reports had been received by then. Only later reports may answer it.
+    // Due: the deadline, at which the request is answered with the reports that are there.
     private readonly Queue<(HostedRequest Request, long Round, long Arrivals, Instant Due)> _waiting = new();
 
     public FindingsExchange Exchange { get; } = new(view);
@@ -32,6 +34,7 @@ internal sealed class StatusRequestHandler(ManagerView view, ClusterOverview ove
     public void OnRequest(Instant now, HostedRequest request, Effects effects)
     {
         Invariant.That(_waiting.Count <= MaxWaitingRequests);
+        // The configuration and the state of the databases need no reports, and are answered at once.
         if (request is GetConfiguredCib)
         {
             effects.Answer(request.Call, new CibPart(default(Payload)) { Configured = view.Configuration });
@@ -72,7 +75,9 @@ internal sealed class StatusRequestHandler(ManagerView view, ClusterOverview ove
     {
         // The only command that arrives here is a switchover without a target.
         if (request is OrderGiven) return GetStatus.InteractiveTimeout;
+        // Any other request that is not about the status is a preview.
         if (AsStatusRequest(request) is not { Timeout: var requested }) return PreviewRequest.Timeout;
+        // If the client has given no timeout, wait for one token.
         if (requested <= TimeSpan.Zero) return view.Configuration.Timing.Token;
         return requested < MaxTimeout ? requested : MaxTimeout;
     }
@@ -98,7 +103,8 @@ internal sealed class StatusRequestHandler(ManagerView view, ClusterOverview ove
             else Answer(waitingRequest.Request, waitingRequest.Arrivals, now, effects);
         }
 
-        // Begin another round of queries if the newest request still needs one. The coordinator (IsHead) never does.
+        // Begin another round of queries if the newest request still needs one. The head of the view never has to
+        // query, because the other members report to it anyway.
         if (_waiting.Count > 0 && !view.IsHead && !overview.IsGathering && !HasReportsAfter(_waiting.Last().Round))
             overview.RequestReports(effects);
     }
@@ -108,11 +114,12 @@ internal sealed class StatusRequestHandler(ManagerView view, ClusterOverview ove
         (request as GetHealthFacts)?.Status ?? request as GetStatus;
 
     /// <summary>
-    /// Whether the reports of all members are complete, and newer than that round. The head of the view, which is its
-    /// coordinator, needs no query.
+    /// Whether the reports of all members are complete, and newer than that round. The head of the view is its oldest
+    /// member. The others report to it without a query, so its reports are always current.
     /// </summary>
     private bool HasReportsAfter(long round) => overview.HasAllReports && (view.IsHead || overview.RoundCount > round);
 
+    /// <summary>Completes a request that has stopped waiting, using the reports that have arrived.</summary>
     private void Answer(HostedRequest request, long reportCountAtArrival, Instant now, Effects effects)
     {
         Invariant.That(view.Members.Contains(overview.Reports.Reported));
@@ -122,6 +129,8 @@ internal sealed class StatusRequestHandler(ManagerView view, ClusterOverview ove
             return;
         }
 
+        // A request to begin or cancel a database procedure, such as a restore, is committed. If it has nothing to
+        // commit, as in a dry run, it is answered as a preview below.
         if ((request as OrderDatabase)?.CreateCommand(view.Configuration) is { } commit)
         {
             effects.Raise(commit);
@@ -130,10 +139,12 @@ internal sealed class StatusRequestHandler(ManagerView view, ClusterOverview ove
 
         if (AsStatusRequest(request) is not { } status)
         {
-            Send(request, ((PreviewRequest)request).Answer(view.Configuration), effects);
+            var preview = (PreviewRequest)request;
+            Send(request, preview.Answer(view.Configuration), effects);
             return;
         }
 
+        // Send the status, and then the health facts if they were requested. Split divides each into messages.
         var builder = new StatusBuilder(request.Host, view.Configuration, overview.Reports.Reported);
         var facts = request is GetHealthFacts
             ? builder.ReadFacts(Exchange.GetReportsSince(reportCountAtArrival),

@@ -5,15 +5,19 @@ using Ocf.Resources;
 
 namespace Ocf.Lab;
 
-/// <summary>Sends an operator's command to a node with the declared requests, as <c>ocf</c> does.</summary>
+/// <summary>Sends an operator's command to a lab node over the node's client socket, as <c>ocf</c> does.</summary>
 internal static class DeclaredCommands
 {
+    // The call numbers of the two requests. Each request on a connection has its own number.
     private const ulong OrderCall = 1;
     private const ulong StatusCall = 2;
 
     private static readonly TimeSpan ConnectRetryDelay = TimeSpan.FromMilliseconds(10);
 
-    /// <summary>Returns null if no node listens on the socket.</summary>
+    /// <summary>
+    /// Sends the command and returns its result, or null if no node listens on the socket. After a successful command
+    /// it also reads the node's status, to report whether the command had its intended effect.
+    /// </summary>
     /// <exception cref="IOException">The node ended before it answered.</exception>
     public static async Task<CommandResult?> SendAsync(string socket, OrderGiven order, CancellationToken cancellation)
     {
@@ -24,6 +28,8 @@ internal static class DeclaredCommands
         var result = new CommandResult(answer.Outcome, answer.Why, answer.WasSoAlready);
         if (answer.Outcome != OperatorOutcome.Done || order.Action == OperatorAction.Leave) return result;
 
+        // The shortfall describes how the status differs from the command's intent, such as a resource that cannot
+        // start. A long status arrives in several parts.
         var getStatus = new ClientAsk(StatusCall, new GetStatus(IsDetailed: true, GetStatus.InteractiveTimeout));
         var parts = await CallAsync(stream, getStatus, cancellation).ConfigureAwait(false);
         if (parts[0].Answer is not StatusTold) return new(OperatorOutcome.Unknown, parts[0].Why);

@@ -5,8 +5,8 @@ using Ocf.Resources;
 namespace Ocf.Lab;
 
 /// <summary>
-/// Sends commands in the JSON line protocol, which every release understands. Each method returns null if no node
-/// listens on the socket.
+/// Sends commands to a lab node in the JSON line protocol, which every release understands. Each method returns null
+/// if no node listens on the socket.
 /// </summary>
 internal static class JsonLineCommands
 {
@@ -17,13 +17,14 @@ internal static class JsonLineCommands
         var node = order.Node == "" ? null : order.Node;
         var resource = order.Subject == "" ? null : order.Subject;
         var request = new ControlRequest(verb, node, resource, Force: order.Action == OperatorAction.Leave);
+        // Lifetime is how long the command stays in force, and Patience is the timeout for its result.
         var timed = request.For(order.Lifetime) with { Seconds = (int)order.Patience.TotalSeconds };
         return AskAsync(socket, timed, cancellation);
     }
 
     /// <summary>
-    /// Delivers a message to a component, such as that of a plug-in, without waiting for its effect. No declared
-    /// request can carry an arbitrary message.
+    /// Delivers a message to a component, such as a plug-in's component, without waiting for its effect. This needs the
+    /// JSON line protocol, because no typed request can carry an arbitrary message.
     /// </summary>
     public static Task<CommandResult?> SendMessageAsync(
         string socket, Message message, CancellationToken cancellation) =>

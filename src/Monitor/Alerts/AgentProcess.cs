@@ -13,13 +13,14 @@ internal static class AgentProcess
     private static readonly TimeSpan OutputTimeout = TimeSpan.FromMilliseconds(500);
 
     /// <param name="environment">The complete environment. Nothing is inherited.</param>
-    /// <returns>No exit code if the program has been killed.</returns>
+    /// <returns>The exit code, or null if the program was killed, and the start of its output and errors.</returns>
     public static async Task<(int? ExitCode, string Output)> RunAsync(
         string[] command, IReadOnlyDictionary<string, string> environment, TimeProvider time, CancellationToken kill)
     {
         string[] variables = [.. environment.Select(each => $"{each.Key}={each.Value.Replace('\0', ' ')}")];
-        // An exec that hangs on a lost file system would block this thread, so nice performs it, without changing the
-        // priority. A shell cannot serve that purpose, because it would drop variables whose names it cannot use.
+        // Start the program through 'nice -n 0', which changes no priority and only performs the exec. A direct exec
+        // would block this thread if the program's file system hangs. A shell cannot replace nice, because a shell
+        // drops the environment variables whose names it cannot use.
         var launch = new Launch("/usr/bin/nice", ["-n", "0", .. command], variables);
         var process = ChildProcess.StartDetached(launch, out var standardOutput, out var errors);
         using var readCancellation = new CancellationTokenSource(Timeout.InfiniteTimeSpan, time);
@@ -39,6 +40,7 @@ internal static class AgentProcess
         }
     }
 
+    /// <summary>Drains the pipe, so that the program never blocks, but keeps only the first characters.</summary>
     private static async Task<string> ReadAsync(StreamReader pipe, CancellationToken end)
     {
         var text = new StringBuilder();

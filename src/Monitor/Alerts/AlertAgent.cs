@@ -6,7 +6,7 @@ namespace Ocf.Monitor;
 
 /// <summary>One event for one recipient.</summary>
 /// <param name="Sequence">Consecutive for that recipient; zero for a test.</param>
-/// <param name="Position">The position in the feed of the change that caused the alert.</param>
+/// <param name="Position">Where the change that caused the alert stands in the cluster's feed of changes.</param>
 internal sealed record PendingAlert(
     long Sequence, long Position, DateTimeOffset Time, IReadOnlyDictionary<string, object> Variables);
 
@@ -54,6 +54,10 @@ internal sealed class AlertAgent(string toolsDirectory, string? socket, TimeProv
             File.SetUnixFileMode(path, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
     }
 
+    /// <summary>
+    /// Runs the target's agent for one alert. The result holds an error text, which is empty on success, and the
+    /// agent's output with secrets masked. Throws if <paramref name="kill"/> is cancelled, but not on a timeout.
+    /// </summary>
     public async Task<AlertResult> CallAsync(
         AlertsAssigned assignment, AlertTarget target, PendingAlert alert, CancellationToken kill)
     {
@@ -73,6 +77,7 @@ internal sealed class AlertAgent(string toolsDirectory, string? socket, TimeProv
             killOrTimeout.Token.ThrowIfCancellationRequested();
             SetAlertVariable(environment, "timestamp", timestamp.Output.TrimEnd('\n'));
             var (code, output) = await AgentProcess.RunAsync([target.Path], environment, time, killOrTimeout.Token);
+            // A null code means that the agent was killed, either by the caller or by the timeout.
             if (code is null) kill.ThrowIfCancellationRequested();
             // A recipient that is a URL may contain a secret, so it is redacted too.
             var url = target.Recipient is { } recipient && recipient.Contains("://") ? recipient : "";
@@ -129,7 +134,8 @@ internal sealed class AlertAgent(string toolsDirectory, string? socket, TimeProv
     }
 
     /// <summary>
-    /// Sets a variable under both prefixes, because scripts for <c>ocf:pacemaker:ClusterMon</c> read the older one.
+    /// Sets a variable as <c>CRM_alert_*</c>, and also under the older prefix <c>CRM_notify_*</c>, which scripts for
+    /// <c>ocf:pacemaker:ClusterMon</c> read.
     /// </summary>
     private static void SetAlertVariable(Dictionary<string, string> environment, string name, object value) =>
         environment[$"CRM_alert_{name}"] = environment[$"CRM_notify_{name}"] = $"{value}";
@@ -141,13 +147,13 @@ internal sealed class AlertAgent(string toolsDirectory, string? socket, TimeProv
         environment["PATH"] = $"{toolsDirectory}:"
             + parameters.GetValueOrDefault("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
         environment.TryAdd("LC_ALL", "C.UTF-8");
-        // The SNMP agent's default is in a folder of Pacemaker's user.
+        // By default the SNMP agent keeps its state in a folder that belongs to Pacemaker's user.
         environment.TryAdd("trap_snmp_persistent_dir", Path.Combine(toolsDirectory, "snmp"));
         if (socket is not null) environment.TryAdd("OCF_SOCKET", Path.GetFullPath(socket));
         foreach (var name in (string[])["HOME", "TZ", "OCF_SOCKET"])
             if (Environment.GetEnvironmentVariable(name) is { } value)
                 environment.TryAdd(name, value);
-        // Pacemaker's MIB allows no empty text, and the SNMP agent has a default for a missing one.
+        // Omit empty values: Pacemaker's SNMP MIB allows no empty text, and the SNMP agent fills in a missing variable.
         foreach (var (name, value) in alert.Variables.Where(each => each.Value is not ""))
             SetAlertVariable(environment, name, value);
         if (target.Recipient is { } recipient) SetAlertVariable(environment, "recipient", recipient);

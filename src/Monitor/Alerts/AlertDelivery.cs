@@ -9,8 +9,8 @@ namespace Ocf.Monitor;
 /// the node is down.
 /// </summary>
 /// <param name="stateDirectory">
-/// Where the queues persist their positions. If null, a restart resets the alert numbers and misses the events in
-/// between.
+/// Where each queue persists its cursor: its position in the cluster's events, and the number of its last alert. If
+/// null, a temporary folder is used, so a restart resets the alert numbers and misses the events in between.
 /// </param>
 internal sealed class AlertDelivery(
     IClusterObserver observer, string? stateDirectory, string? socket, TimeProvider time, TextWriter log)
@@ -19,7 +19,8 @@ internal sealed class AlertDelivery(
     private readonly TaskCompletionSource _failure = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private string? _folder = stateDirectory is null ? null : Path.GetFullPath(Path.Combine(stateDirectory, "alerts"));
 
-    // The first assignment covers events since the monitor started, so that the start of its node is reported.
+    // Where the queues of the first assignment begin: at the monitor's start, so that the start of its node is
+    // reported. Null after the first assignment, because a recipient that is added later begins at the newest event.
     private (long Position, DateTimeOffset Time)? _start = (observer.LastSequence, time.GetUtcNow());
 
     // These two collections are replaced, never modified, because other threads read them.
@@ -64,6 +65,8 @@ internal sealed class AlertDelivery(
             }
         }
 
+        // Stop the recipients that are no longer assigned. Their counts stay in the totals, and whatever they still had
+        // queued counts as dropped.
         var removed = previous.Values.Except(next.Values).ToList();
         await Task.WhenAll(removed.Select(each => each.StopAsync()));
         var counts = removed.ConvertAll(each => each.Queue.Count);

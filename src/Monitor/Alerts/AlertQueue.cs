@@ -9,6 +9,12 @@ namespace Ocf.Monitor;
 /// another. The feed outlives the monitor, so after a restart the persisted cursor is enough to rebuild the queue with
 /// the same sequence numbers.
 /// </summary>
+/// <remarks>
+/// The change feed is the node's log of changes in the cluster. <c>ReadAsync</c> turns changes into alerts and queues
+/// them, and <c>SendAsync</c> runs the recipient's alert agent (a program) for each. An alert has two numbers: its
+/// sequence number counts this recipient's alerts, and its position is that of its change in the feed. The cursor
+/// stores both numbers on disk, as far as the alerts have been handled.
+/// </remarks>
 internal sealed class AlertQueue
 {
     public const int Capacity = 1000;
@@ -53,6 +59,7 @@ internal sealed class AlertQueue
             new BoundedChannelOptions(Capacity) { FullMode = BoundedChannelFullMode.DropOldest }, OnDropped);
     }
 
+    /// <summary>The node's latest message about the configured alerts, which also names the cluster and node.</summary>
     public AlertsAssigned Assignment { get; set; }
 
     /// <summary>
@@ -62,6 +69,7 @@ internal sealed class AlertQueue
 
     public AlertCount Count => new(Target.Id, _delivered, _failed, _dropped, _unfinished);
 
+    /// <summary>The recipient's problem: the agent's last failure, or else an overflow. Empty if none.</summary>
     public AlertResult Health =>
         new(Target.Name, _fault == "" && _hasOverflowed ? "the agent is too slow, and alerts were dropped" : _fault);
 
@@ -88,14 +96,15 @@ internal sealed class AlertQueue
             if (change.Kind == ChangeKind.ViewInstalled) coordinator = change.Node;
             if (variables is not null && change.Kind == ChangeKind.AttributeChanged)
             {
-                // Every member sees the change, so only the coordinator reports it. If none is known, risk a duplicate
-                // rather than a loss.
+                // Every member sees the change, so only the coordinator reports it. If no coordinator is known (the
+                // name is empty), this node reports the change, because a duplicate alert is better than a lost one.
                 if (coordinator is null or "") coordinator = (await observer.GetAsync(stop)).Status.Coordinator;
                 if (coordinator != "" && coordinator != Assignment.Node) variables = null;
             }
 
             lock (_gate)
             {
+                // The feed's own sequence number is what this class calls the position.
                 _lastRead.Position = entry.Sequence;
                 if (isNew && change.Kind == ChangeKind.Gap) SkipNumber(change);
                 if (variables is not null)
@@ -107,6 +116,7 @@ internal sealed class AlertQueue
                 }
                 else if (_unfinished == 0)
                 {
+                    // The change causes no alert, and no earlier alert is unfinished, so the cursor can pass it.
                     _cursor.Save(_lastRead.Sequence, _lastRead.Position);
                 }
             }
@@ -157,8 +167,8 @@ internal sealed class AlertQueue
     }
 
     /// <summary>
-    /// Skips an alert number for a gap in the feed. If changes are known to be missing, the gap counts as one dropped
-    /// alert; after a crash, possibly none are missing.
+    /// Skips an alert number, so that the recipient can notice a gap in the feed. The gap counts as one dropped alert
+    /// only if changes are known to be missing. A gap after a crash may have lost none.
     /// </summary>
     private void SkipNumber(Change gap)
     {

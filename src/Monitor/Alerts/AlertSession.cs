@@ -9,10 +9,18 @@ namespace Ocf.Monitor;
 /// The monitor's alert session with its node. Receives the assigned recipients and test requests, and reports the
 /// health of the delivery.
 /// </summary>
+/// <remarks>
+/// The monitor is a process beside the node that runs the alert agents. Several monitors may connect to one node, but
+/// only one may deliver its alerts. So each monitor sends an offer (<c>DeliverAlerts</c>). The node either accepts it
+/// and assigns the recipients, or refuses it. A refused monitor offers again later.
+/// </remarks>
 internal sealed class AlertSession(Cluster cluster, AlertDelivery delivery, TextWriter log)
 {
     /// <summary>The call id of the offer to deliver alerts. Assignments and tests arrive as responses to it.</summary>
     private const ulong OfferCall = 1;
+
+    /// <summary>The test number of a report that gives the health of the delivery, and not a test's results.</summary>
+    private const ulong NoTest = 0;
 
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan DrainTimeout = TimeSpan.FromSeconds(5);
@@ -32,6 +40,8 @@ internal sealed class AlertSession(Cluster cluster, AlertDelivery delivery, Text
     public async Task RunAsync(CancellationToken stop)
     {
         await using var queues = delivery;
+
+        // Keep a session with the node until the monitor is stopped, or a bug faults the task delivery.Failure.
         await LinkedTasks.RunAsync(stop, ConnectAsync, delivery.Failure.WaitAsync);
         // Drain the queues, or at a shutdown the node's last alerts would wait for the next boot.
         var drainTime = Stopwatch.StartNew();
@@ -76,9 +86,12 @@ internal sealed class AlertSession(Cluster cluster, AlertDelivery delivery, Text
                     _ = TestAsync(node, test, stop);
                     break;
                 case AlertsAnswered { Refusal: var reason }:
-                    // Keep the cursors at the first refusal: the node may not yet have noticed that this monitor's
-                    // previous run ended.
-                    if (reason == _refusal || delivery.IsDelivering) await delivery.AssignAsync(assigned: null);
+                    // The node has refused the offer. Assigning null stops the delivery, and deletes the cursors: each
+                    // recipient's saved position in the cluster's events. A monitor that is not delivering keeps its
+                    // cursors at the first refusal, because it may just have restarted, and the node may not yet have
+                    // noticed that the previous process has ended.
+                    var isRepeatedRefusal = reason == _refusal;
+                    if (isRepeatedRefusal || delivery.IsDelivering) await delivery.AssignAsync(assigned: null);
                     OnRefused(reason);
                     return;
                 default:
@@ -90,7 +103,7 @@ internal sealed class AlertSession(Cluster cluster, AlertDelivery delivery, Text
     private async Task ReportAsync(Connection node, CancellationToken stop)
     {
         using var timer = new PeriodicTimer(AlertBroker.ReportInterval);
-        while (await timer.WaitForNextTickAsync(stop)) await SendAsync(node, new(Test: 0, delivery.Health), stop);
+        while (await timer.WaitForNextTickAsync(stop)) await SendAsync(node, new(NoTest, delivery.Health), stop);
     }
 
     /// <summary>
@@ -99,7 +112,7 @@ internal sealed class AlertSession(Cluster cluster, AlertDelivery delivery, Text
     private async Task TestAsync(Connection node, AlertTestOrdered test, CancellationToken stop)
     {
         var results = await delivery.TestAsync(test.Id, stop);
-        await SendAsync(node, new(Test: 0, delivery.Health), stop);
+        await SendAsync(node, new(NoTest, delivery.Health), stop);
         await SendAsync(node, new(test.Test, results), stop);
     }
 

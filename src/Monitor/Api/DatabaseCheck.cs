@@ -18,7 +18,7 @@ internal sealed record DatabaseCheck(string Name, params CopyRole[] Roles)
     ];
 
     /// <summary>Returns the HTTP status code and the line that explains it.</summary>
-    /// <param name="id">Empty for the only database of the cluster.</param>
+    /// <param name="id">The database's resource id. It may be empty if the cluster has only one database.</param>
     public (int, string) Evaluate(Snapshot snapshot, string id, IQueryCollection query)
     {
         // Reject unknown parameters, because ignoring a mistyped limit would send readers to a standby with any lag.
@@ -34,11 +34,15 @@ internal sealed record DatabaseCheck(string Name, params CopyRole[] Roles)
 
         var node = snapshot.Status.Details.Node;
         var copy = database.Copies.FirstOrDefault(each => each.Node == node) ?? new(node, None, CopyPhase.Stopped);
-        var description =
-            $"{database.Id} is {(copy.Role == None ? copy.Activity : copy.Role.ToDisplayName())} on {node}";
+        var roleOrActivity = copy.Role == None ? copy.Activity : copy.Role.ToDisplayName();
+        var description = $"{database.Id} is {roleOrActivity} on {node}";
         if (!Roles.Contains(copy.Role)) return (503, description);
+
+        // The copy must also pass the general health check for its role as a cluster resource.
         var role = copy.Role == Primary ? HealthRoutes.Promoted : HealthRoutes.Unpromoted;
         if (HealthRoutes.Evaluate(snapshot, role, database.Id) is (not 200, var reason)) return (503, reason);
+
+        // The lag limit applies only to a standby, whose lag is null unless it streams from the primary.
         if (maxLag is null || copy.Role == Primary) return (200, description);
         if (copy.Lag is not { } lag) return (503, $"{description}, and does not stream");
         return (lag <= maxLag ? 200 : 503, $"{description}, with a lag of {DatabaseCopyFormatter.FormatSize(lag)}");

@@ -10,8 +10,8 @@ internal static class HealthRoutes
     public const string Running = "running", Promoted = "promoted", Unpromoted = "unpromoted";
 
     /// <summary>
-    /// An index of resources by id for each status. A node of an earlier release sends all resources, and a check
-    /// should not have to search them.
+    /// Caches, for each cluster status, an index of its resources by id. A node of an earlier release sends all
+    /// resources, and a check should not have to search them.
     /// </summary>
     private static readonly ConditionalWeakTable<ClusterStatus, ILookup<string, ResourceSummary>> Indexes = [];
 
@@ -26,7 +26,8 @@ internal static class HealthRoutes
         foreach (var route in new[] { $"/{check.Name}", $"/{check.Name}/*" })
             MapCheck(route, check.Evaluate, reads: SnapshotReader.AllDatabases);
 
-        // Maps one check. The snapshot covers what 'reads' selects, or by default the resource that the path names.
+        // Registers one check. 'reads' selects which resources the snapshot must cover; by default that is the resource
+        // that the path names. 'evaluate' gets the snapshot, the id and the query, and returns a status code and text.
         void MapCheck(
             string route, Func<Snapshot, string, IQueryCollection, (int, string)> evaluate, string? reads = null) =>
             routes.Map(route, async context =>

@@ -3,7 +3,10 @@ using static Ocf.Monitor.Metric;
 
 namespace Ocf.Monitor;
 
-/// <summary>Metrics of nodes, links and quorum.</summary>
+/// <summary>
+/// The metrics of nodes, links and quorum. Each has a name, optional label names, a help text, and a function that
+/// computes its samples from a snapshot of the cluster.
+/// </summary>
 internal static class MembershipMetrics
 {
     public static IReadOnlyList<Metric> All { get; } =

@@ -47,6 +47,7 @@ internal sealed class MetricsRoute(
         foreach (var text in monitorTexts.Concat(nodeTexts)) await output.WriteInChunksAsync(text.Bytes, cancellation);
     }
 
+    /// <summary>Renders the node's metrics, unless the cache already has the texts for this snapshot.</summary>
     private async Task<FamilyText[]> RenderOnceAsync(Snapshot snapshot, CancellationToken cancellation)
     {
         await _renderLock.WaitAsync(cancellation);
@@ -62,6 +63,7 @@ internal sealed class MetricsRoute(
         }
     }
 
+    /// <summary>Renders each family. A family whose samples are unchanged reuses its previous text.</summary>
     private static async Task<FamilyText[]> RenderAsync(
         IReadOnlyList<MetricFamily> families, Snapshot snapshot, FamilyText[] last)
     {

@@ -2,7 +2,7 @@ using Ocf.Nodes;
 
 namespace Ocf.Monitor;
 
-/// <summary>The path between the local node and a peer on one network.</summary>
+/// <summary>The state of the path between the local node and a peer on one network, for the metrics.</summary>
 /// <param name="Network">
 /// The network's name. Empty if there is only one network, or if no peer's heartbeats arrive.
 /// </param>
@@ -14,9 +14,11 @@ internal sealed record PeerLink(string Peer, string Network, bool IsUp, bool? Is
     /// <summary>The number of recent heartbeats over which losses are counted.</summary>
     private const double HeartbeatWindow = HeartbeatHistory.WindowLength;
 
+    /// <summary>Returns the names of all networks, or a single empty name if the peers report none.</summary>
     private static IEnumerable<string> NetworksOf(Snapshot snapshot) =>
         snapshot.Peers.SelectMany(peer => peer.Networks).Select(each => each.Network).Distinct().DefaultIfEmpty("");
 
+    /// <summary>Returns a link for each pair of a network and a peer. Routers do not count as peers.</summary>
     public static IEnumerable<PeerLink> AllOf(Snapshot snapshot) =>
         from network in NetworksOf(snapshot)
         from peer in snapshot.Peers
@@ -26,6 +28,7 @@ internal sealed record PeerLink(string Peer, string Network, bool IsUp, bool? Is
     private static PeerLink Create(PeerEvidence peer, string networkName)
     {
         if (!peer.IsHeard) return new(peer.Node, networkName, IsUp: false, IsImpaired: null, LossRatio: null);
+        // If the peer has no figures for this network, use its overall figures.
         if (peer.Networks.FirstOrDefault(each => each.Network == networkName) is not { } network)
             return new(peer.Node, networkName, IsUp: true, peer.IsImpaired, peer.Missed / HeartbeatWindow);
         var isUp = network.Condition != NetworkCondition.Down;

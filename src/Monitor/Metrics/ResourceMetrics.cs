@@ -41,6 +41,7 @@ internal static class ResourceMetrics
             select new Sample(instance.FailCount, resource.Id, instance.Node)),
         new("ocf_resource_running_instances", ["resource"], "The instances that are known to run, in any role.",
             s => CountableResources(s).Select(each => new Sample(each.RunsOn.Count(), each.Id))),
+        // How many instances of each resource should run at this site.
         new("ocf_resource_wanted_instances", ["resource"], "Those that should run; 0 if disabled or at another site.",
             s =>
             from each in WithSiteTargets(s)
@@ -50,6 +51,8 @@ internal static class ResourceMetrics
             where resource.InClone is { IsPromotable: true }
             group resource by resource.InClone?.Id into members
             select new Sample(CountPromoted(members), members.Key)),
+        // How many instances of each promotable clone should be promoted at this site. Each resource of a cloned group
+        // has its own count, and the lowest is reported.
         new("ocf_clone_wanted_promoted_instances", ["clone"], "Those that an anonymous clone should have.", s =>
             from each in WithSiteTargets(s)
             where each.Resource.InClone is { IsPromotable: true }
@@ -68,8 +71,8 @@ internal static class ResourceMetrics
     }
 
     /// <summary>
-    /// Returns each resource with its wanted instance counts at this site. As in the health verdict, a role is not
-    /// wanted here if another site holds its ticket.
+    /// Returns each resource with its wanted instance counts at this site. A ticket can be required to start a group
+    /// (<c>ToStart</c>) or to promote it (<c>ToPromote</c>). If another site holds that ticket, none are wanted here.
     /// </summary>
     private static IEnumerable<(ResourceSummary Resource, CloneTarget? Target)> WithSiteTargets(Snapshot snapshot) =>
         WithTargets(snapshot).LeftJoin(

@@ -5,8 +5,9 @@ using Ocf.Monitoring;
 namespace Ocf.Monitor;
 
 /// <summary>
-/// Subscribes to the node's changes and adds them to the feed. Also uses the subscription's heartbeats to detect a node
-/// that does not answer.
+/// Subscribes to the local node's changes, and copies them to the feed, which is the monitor's own list of changes.
+/// The optional journal keeps the feed on disk. This class also detects a node that does not answer, because a healthy
+/// subscription sends heartbeats.
 /// </summary>
 internal sealed class ChangeCollector
 {
@@ -23,13 +24,16 @@ internal sealed class ChangeCollector
     private readonly FeedJournal? _journal;
     private readonly TimeSpan _timeout;
     private readonly TextWriter _log;
+
+    // Tracks how far the node's history has been read. It also creates the monitor's own entries for the feed: for a
+    // gap in the history, and for a node that stops or resumes answering.
     private readonly HistoryPosition _position;
     private readonly SemaphoreSlim _addLock = new(1);
     private bool _hasEnded;
     private volatile string _problem = "";
     private bool _isEarlierRelease;
 
-    // Null after the first answer.
+    // The timestamp since which the monitor has waited for the node's first answer; null once that has come.
     private long? _waitingSince;
 
     public ChangeCollector(Cluster cluster, ChangeFeed feed, FeedJournal? journal, TimeSpan timeout, TextWriter log)
@@ -99,7 +103,8 @@ internal sealed class ChangeCollector
         {
             try
             {
-                if (await FollowAsync(stop)) continue;
+                var shouldResubscribeAtOnce = await FollowAsync(stop);
+                if (shouldResubscribeAtOnce) continue;
             }
             catch (Exception fault) when (fault is IOException or RequestRefusedException)
             {
@@ -150,6 +155,7 @@ internal sealed class ChangeCollector
             }
             catch (OperationCanceledException) when (!stop.IsCancellationRequested)
             {
+                // The subscription went silent. The next one will show whether the node still answers.
                 return true;
             }
 
@@ -179,12 +185,15 @@ internal sealed class ChangeCollector
         }
     }
 
+    /// <summary>
+    /// Adds to the feed that the node does not answer. During <see cref="StartGrace"/>, only logs the problem.
+    /// </summary>
     private async Task OnUnresponsiveAsync(string problem)
     {
         var previousProblem = _problem;
         _problem = problem;
-        if (_waitingSince is not { } since || _cluster.Time.GetElapsedTime(since) >= StartGrace)
-            await AddAsync(_position.OnUnresponsive(problem));
+        var isInStartGrace = _waitingSince is { } since && _cluster.Time.GetElapsedTime(since) < StartGrace;
+        if (!isInStartGrace) await AddAsync(_position.OnUnresponsive(problem));
         else if (problem != previousProblem) await _log.WriteLineAsync($"waiting for the node: {problem}");
     }
 }

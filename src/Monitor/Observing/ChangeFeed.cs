@@ -37,7 +37,7 @@ internal sealed class ChangeFeed
     public async IAsyncEnumerable<FeedEntry> FollowAsync(
         long after, [EnumeratorCancellation] CancellationToken cancellation)
     {
-        // A position that this feed never had is replaced by one that always yields a gap.
+        // If this feed never had the position, use one beyond all sequence numbers, so that FindNext returns a gap.
         if (after < 0 || after > LastSequence) after = long.MaxValue;
         while (true)
         {
@@ -66,6 +66,9 @@ internal sealed class ChangeFeed
             if (_count == 0 || after == _lastSequence) return null;
             var lastDropped = _lastSequence - _count;
             if (after >= lastDropped && after < _lastSequence) return _ring[(after + 1) % Capacity];
+
+            // The reader has fallen behind, or its position is beyond the end of this feed (then missed is zero). The
+            // gap entry has the sequence number just before the oldest entry, so the reader continues with that entry.
             var oldest = _ring[(lastDropped + 1) % Capacity].Change;
             var missed = Math.Max(0, lastDropped - after);
             var text = missed > 0 ? $"{missed} changes are no longer kept" : "the sequence numbers have begun anew";

@@ -10,6 +10,7 @@ namespace Ocf.Monitor;
 /// </summary>
 internal sealed class ClusterObserver : IClusterObserver
 {
+    /// <summary>How often to poll while the feed grows, or while a verdict is settling.</summary>
     private static readonly TimeSpan BusyInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>
@@ -50,17 +51,28 @@ internal sealed class ClusterObserver : IClusterObserver
     /// <summary>Collects the changes until it is cancelled.</summary>
     public Task RunAsync(CancellationToken stop) => _collector.RunAsync(stop);
 
-    /// <summary>Adds the changes of the health and of the forecast to the feed until it is cancelled.</summary>
+    /// <summary>
+    /// Polls the cluster until it is cancelled, and adds each change of a verdict to the feed. The verdicts are the
+    /// cluster's health, and the forecast of which failures it would survive.
+    /// </summary>
     public async Task WatchVerdictsAsync(CancellationToken stop)
     {
         while (true)
         {
             var sequence = LastSequence;
             var began = _time.GetTimestamp();
-            await _collector.AddAsync(_verdicts.Observe(await GetAsync(stop)));
+            var snapshot = await GetAsync(stop);
+            await _collector.AddAsync(_verdicts.Observe(snapshot));
+
+            // A verdict is settling if it has changed, but has not yet lasted long enough to be reported.
             var isSettling = _verdicts.IsSettling;
-            // Observe again after one interval if a verdict is settling or the feed has grown, and else less often.
-            do await Task.Delay(BusyInterval, _time, stop);
+
+            // Wait for at least BusyInterval. If nothing is settling, keep waiting until the feed grows or IdleInterval
+            // has passed.
+            do
+            {
+                await Task.Delay(BusyInterval, _time, stop);
+            }
             while (!isSettling && sequence == LastSequence && _time.GetElapsedTime(began) < IdleInterval);
         }
     }
@@ -70,6 +82,7 @@ internal sealed class ClusterObserver : IClusterObserver
 
     public Task<Snapshot> GetAsync(CancellationToken cancellation) => _fullSnapshots.GetAsync(_ => true, cancellation);
 
+    /// <summary>Returns a snapshot that is good enough for the health check of the resource with this id.</summary>
     public Task<Snapshot> GetHealthAsync(string id, CancellationToken cancellation)
     {
         _checkedIds.Add(id);
@@ -78,10 +91,12 @@ internal sealed class ClusterObserver : IClusterObserver
         bool IncludesId(Snapshot snapshot)
         {
             _checkedIds.Add(id); // Add the id again, because it has expired if this process was frozen meanwhile.
+            // HealthCheckIds is null for a snapshot that is not restricted to some resources.
             return snapshot.HealthCheckIds?.Contains(id) != false;
         }
     }
 
+    /// <summary>Returns, by node, why the resource does or does not run there; empty if that is unknown.</summary>
     public async Task<IReadOnlyList<PlaceSummary>> ExplainAsync(string resource, CancellationToken cancellation)
     {
         var snapshot = await GetAsync(cancellation);

@@ -4,7 +4,9 @@ using Microsoft.Win32.SafeHandles;
 namespace Ocf.Monitor;
 
 /// <summary>
-/// Persists how far a sender of numbered messages has read the change feed, so that it can resume after a restart.
+/// Persists how far a sender of notifications has read the monitor's feed of cluster changes, so that the sender can
+/// resume after a restart. The file has one line with three numbers: the number of the last message sent, the position
+/// in the feed, and the time before which changes are not reported.
 /// </summary>
 internal sealed class FeedCursor
 {
@@ -31,8 +33,9 @@ internal sealed class FeedCursor
     public long Position { get; private set; }
 
     /// <summary>
-    /// Whether an entry should be reported. A new feed begins with the node's history, which is skipped by its time. If
-    /// the clock has been set back before the cursor's start, everything is reported.
+    /// Whether an entry should be reported. A new feed begins with the node's earlier changes, so entries from before
+    /// the cursor's start time are skipped. If the clock has been set back before that time, everything is reported,
+    /// because new changes would otherwise be skipped too.
     /// </summary>
     public bool ShouldReport(FeedEntry entry, DateTimeOffset now) =>
         entry.Change.At >= _sinceUnixMs || now.ToUnixTimeMilliseconds() < _sinceUnixMs;
@@ -85,9 +88,12 @@ internal sealed class FeedCursor
             if (numbers is not [var sequence, var position, var since]) throw new FormatException();
             if (sequence < 0 || sequence >= uint.MaxValue || position < 0) throw new FormatException();
             if (position <= feedEnd) return (sequence, position, since);
+
+            // The stored position lies beyond the feed, so the feed has lost its last entries. Skip one message number,
+            // which leaves a visible gap, and report only changes that are newer than the last save.
             _log.WriteLine($"{_path}: the feed has lost its end, so the number {sequence + 1} is skipped");
-            return (sequence + 1, feedEnd,
-                new DateTimeOffset(File.GetLastWriteTimeUtc(_path)).ToUnixTimeMilliseconds());
+            var lastSavedAt = new DateTimeOffset(File.GetLastWriteTimeUtc(_path));
+            return (sequence + 1, feedEnd, lastSavedAt.ToUnixTimeMilliseconds());
         }
         catch (Exception fault) when (
             fault is IOException or UnauthorizedAccessException or FormatException or OverflowException)

@@ -32,8 +32,11 @@ internal sealed class FeedJournal : IDisposable
     private Task? _writer;
     private long _unwrittenCount;
 
-    // Null if the file must be written anew, because its end may be torn.
+    // The number of records in the file. Null until the first write and after a failed write: the file's end may then
+    // be torn, so the file must be rewritten.
     private long? _recordsInFile;
+
+    // Whether the last write failed. It keeps a lasting failure from being logged again.
     private bool _isFailing;
 
     /// <exception cref="MonitorFailure">The directory cannot be used.</exception>
@@ -70,6 +73,7 @@ internal sealed class FeedJournal : IDisposable
         {
             foreach (var entry in entries) Retain(entry);
             _unwrittenCount += entries.Count;
+            // A writer that is still busy will also write these entries. Do not wait for it: the disk is slow.
             if (_writer is not null) return;
             writer = Task.Run(WriteAll);
             _writer = writer;
@@ -97,6 +101,7 @@ internal sealed class FeedJournal : IDisposable
         });
     }
 
+    /// <summary>Computes the CRC-32C of a record, without the checksum field at its start.</summary>
     private static uint ChecksumOf(ReadOnlySpan<byte> record)
     {
         var sum = uint.MaxValue;
@@ -141,8 +146,8 @@ internal sealed class FeedJournal : IDisposable
     }
 
     /// <summary>
-    /// The temporary file for a rewrite. The folder has only one writer, so a fixed name is safe and no leftovers pile
-    /// up.
+    /// The temporary file for a rewrite. Ocf's temporary files are named <c>.NAME.ocf-PID-N</c>. This folder has only
+    /// one writer, so both numbers are fixed at zero, and no leftovers pile up.
     /// </summary>
     private string TemporaryPath =>
         Path.Combine(Path.GetDirectoryName(_path) ?? "", $".{Path.GetFileName(_path)}.ocf-0-0");
@@ -199,9 +204,13 @@ internal sealed class FeedJournal : IDisposable
                 return null;
             }
 
-            // Rewrite the file if unwritten entries were already evicted, if its state is unknown, or to compact it.
-            var shouldAppend = count <= _entries.Count && _recordsInFile + count <= 2 * ChangeFeed.Capacity;
-            return (_entries.Skip(shouldAppend ? _entries.Count - (int)count : 0).ToArray(), shouldAppend);
+            // Append if possible, and otherwise rewrite the file with all retained entries. The second condition is
+            // also false while _recordsInFile is null, which means that the file's end may be torn.
+            var areAllUnwrittenRetained = count <= _entries.Count;
+            var hasRoomInFile = _recordsInFile + count <= 2 * ChangeFeed.Capacity;
+            var shouldAppend = areAllUnwrittenRetained && hasRoomInFile;
+            var skippedCount = shouldAppend ? _entries.Count - (int)count : 0;
+            return (_entries.Skip(skippedCount).ToArray(), shouldAppend);
         }
     }
 }

@@ -3,13 +3,18 @@ using Ocf.Monitoring;
 namespace Ocf.Monitor;
 
 /// <summary>
-/// Tracks how much of the node's change history the feed already has, and creates the monitor's own entries for gaps
-/// and for an unresponsive node. Its state can be restored from the feed alone.
+/// Tracks how far the monitor has read the node's history of changes. The monitor copies those changes into its own
+/// list, the "feed". This class also creates the entries that the monitor adds to the feed itself: for changes that
+/// were missed (a gap), and for a node that stops or resumes answering. Replaying the feed through
+/// <see cref="Advance"/> restores the position.
 /// </summary>
 internal sealed class HistoryPosition(TimeProvider time)
 {
+    // The node and its view as last reported. They are copied into the entries that this class creates.
     private (string Name, int? Number) _node = (Environment.MachineName, null);
     private (ulong View, bool IsQuorate) _membership;
+
+    // Whether the feed has the DaemonStopped change of the incarnation in NextRequest.
     private bool _hasStopped;
     private bool _isUnresponsive;
 
@@ -25,20 +30,24 @@ internal sealed class HistoryPosition(TimeProvider time)
         if (change.NodeSequence == 0) return;
         if (change.Kind is ChangeKind.DaemonStarted or ChangeKind.ResourceChanged)
             _node = (change.Node, change.NodeNumber);
-        _hasStopped = change.Kind == ChangeKind.DaemonStopped
-            || (_hasStopped && change.Incarnation == NextRequest.Incarnation);
+        var isSameIncarnation = change.Incarnation == NextRequest.Incarnation;
+        _hasStopped = change.Kind == ChangeKind.DaemonStopped || (_hasStopped && isSameIncarnation);
         NextRequest = new(change.Incarnation, change.NodeSequence);
         _membership = (change.View, change.IsQuorate);
     }
 
     /// <summary>
-    /// Returns the batch's changes, preceded by entries for any recovery or gap since the previous batch.
+    /// Returns the batch's changes, preceded by entries that report that the node answers again or that changes were
+    /// missed, if either applies.
     /// </summary>
     public IReadOnlyList<Change> OnBatch(ChangeBatch batch)
     {
-        var isNewIncarnation = NextRequest.Incarnation != 0 && batch.Incarnation != NextRequest.Incarnation;
-        // Nothing is missing only if the feed has the stop of the incarnation directly before the batch's.
-        var hasMissedEnd = isNewIncarnation && !(_hasStopped && batch.PreviousIncarnation == NextRequest.Incarnation);
+        var hasReadBefore = NextRequest.Incarnation != 0;
+        var isNewIncarnation = hasReadBefore && batch.Incarnation != NextRequest.Incarnation;
+
+        // After a restart, the feed is complete only if it has the stop of the directly preceding incarnation.
+        var hasSeenPrecedingStop = _hasStopped && batch.PreviousIncarnation == NextRequest.Incarnation;
+        var hasMissedEnd = isNewIncarnation && !hasSeenPrecedingStop;
         foreach (var change in batch.Changes) Advance(change);
         NextRequest = new WatchChanges(batch.Incarnation, batch.Last);
         _node = (batch.Node, batch.NodeNumber);

@@ -16,6 +16,8 @@ internal static class OutdatedViews
             snapshot.Status.Nodes.Where(node => node is { IsMember: true, IsRemote: false }).ToDictionary(
                 node => node.Name,
                 node => snapshot.Quorum?.Nodes.FirstOrDefault(voter => voter.Name == node.Name)?.Votes ?? 1L);
+
+        // IsOneWay means that this node hears the peer, and the peer reports that it does not hear this node.
         var votesAgainst =
             snapshot.Peers.Where(peer => peer.IsOneWay).Sum(peer => votesByMember.GetValueOrDefault(peer.Node));
         return votesAgainst > 0 && 2 * votesAgainst >= votesByMember.Values.Sum();

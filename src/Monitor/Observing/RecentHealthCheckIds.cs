@@ -5,13 +5,17 @@ namespace Ocf.Monitor;
 /// </summary>
 internal sealed class RecentHealthCheckIds(TimeProvider time)
 {
-    /// <summary>The number of ids that fit in one request, with up to three spellings each.</summary>
+    /// <summary>The most ids that fit in one status request, which lists up to three spellings of each id.</summary>
     public const int Capacity = 256;
 
     private static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(1);
 
     private readonly Lock _gate = new();
+
+    // By id: the timestamp of the last health check that asked for it.
     private readonly Dictionary<string, long> _requestedAt = [];
+
+    // The timestamp at which an id was last dropped because the table was full; null if that never happened.
     private long? _overflowedAt;
 
     public void Add(string id)

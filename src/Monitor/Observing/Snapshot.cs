@@ -24,7 +24,7 @@ internal sealed record Snapshot(ClusterStatus Status, DateTimeOffset TakenAt)
     /// <summary>The age of the snapshot when it was handed out, by a monotonic clock.</summary>
     public TimeSpan Age { get; init; }
 
-    /// <summary>The snapshot includes the changes up to this one, and perhaps later ones.</summary>
+    /// <summary>The number of the last change that the snapshot surely includes. It may include later ones.</summary>
     public long Sequence { get; init; }
 
     /// <summary>The ids of the health checks for which the snapshot was read; null if it has all resources.</summary>
@@ -36,13 +36,13 @@ internal sealed record Snapshot(ClusterStatus Status, DateTimeOffset TakenAt)
     /// <summary>Votes, zones and the witness. Null on a remote node.</summary>
     public QuorumReport? Quorum { get; init; }
 
-    /// <summary>Null if the node runs an earlier release.</summary>
+    /// <summary>Further facts about the node for monitoring. Null if the node runs an earlier release.</summary>
     public Inventory? Inventory { get; init; }
 
     /// <summary>The last actions in the whole cluster, oldest first.</summary>
     public IReadOnlyList<ActionSummary> Actions { get; init; } = [];
 
-    /// <summary>Null if the node runs an earlier release.</summary>
+    /// <summary>Tells whether <see cref="Actions"/> has changed. Null if the node runs an earlier release.</summary>
     public ActionsVersion? ActionsVersion { get; init; }
 
     /// <summary>The positive scores of the configuration that name a node.</summary>
@@ -54,7 +54,7 @@ internal sealed record Snapshot(ClusterStatus Status, DateTimeOffset TakenAt)
     /// <summary>What the failure of each node of the view would mean.</summary>
     public IReadOnlyList<NodeSurvival> Survival { get; init; } = [];
 
-    /// <summary>Null on a remote node.</summary>
+    /// <summary>The node's own statistics. Null on a remote node.</summary>
     public NodeCounters? Counters { get; init; }
 
     /// <summary>Whether the services would survive the failure of any one node.</summary>

@@ -2,7 +2,14 @@ using Ocf.Client;
 
 namespace Ocf.Monitor;
 
-/// <summary>Reads snapshots only on demand and one at a time, and shares each among all callers.</summary>
+/// <summary>
+/// Caches the monitor's snapshot of the cluster. It reads snapshots from the node only on demand and one at a time, and
+/// shares each among all callers.
+/// </summary>
+/// <remarks>
+/// The feed numbers the changes that the node reports. Each snapshot is stamped with the feed's last sequence number at
+/// the start of its read, so a caller can tell whether the snapshot includes a given change.
+/// </remarks>
 /// <param name="read">Reads a new snapshot, given the last one that was read successfully.</param>
 internal sealed class SnapshotCache(
     Func<Snapshot, CancellationToken, Task<Snapshot>> read, ChangeFeed feed, ChangeCollector collector,
@@ -30,7 +37,9 @@ internal sealed class SnapshotCache(
         var minSequence = feed.LastSequence;
         while (true)
         {
-            if (collector.Problem is not "" and var problem) return GetStaleSnapshot(problem);
+            // The collector has a problem while the node does not answer, so a read would be pointless.
+            var problem = collector.Problem;
+            if (problem != "") return GetStaleSnapshot(problem);
             var (snapshot, readAt) = await GetOrStartRead(IsAcceptable).WaitAsync(cancellation);
             if (!snapshot.IsAnswering) return GetStaleSnapshot(snapshot.Problem);
             if (IsAcceptable(snapshot)) return snapshot with { Age = time.GetElapsedTime(readAt) };
@@ -41,7 +50,8 @@ internal sealed class SnapshotCache(
 
     /// <summary>
     /// Returns how long to cache a snapshot. The time is shorter while actions run, because the end of an action on
-    /// another node does not appear in this node's feed.
+    /// another node does not appear in this node's feed. It is then five times the duration of the read, so that slow
+    /// reads do not keep the node busy.
     /// </summary>
     private static TimeSpan LifetimeOf(ClusterStatus status, TimeSpan readDuration) =>
         status.IsSettled

@@ -77,7 +77,7 @@ internal static class SnapshotReader
             ? HealthFacts.Join((await TryRequestAsync<HealthFacts>(cluster, new GetDatabases(), cancellation)).Parts)
             : HealthFacts.None;
 
-        // Choose the resources whose status to request. Both lists stay null if all ids are wanted.
+        // Choose the resources whose status to request. candidateIds and requestedIds are null if all ids are wanted.
         var candidateIds = ids?.SelectMany(SpellingsOf).Where(CanBeId).Union(facts.Databases.Select(each => each.Id));
         // In the request, an empty list asks for everything. Add the empty id, which names no resource, so that the
         // list is not empty when there is no candidate.

@@ -5,8 +5,9 @@ using Ocf.Resources;
 namespace Ocf.Monitor;
 
 /// <summary>
-/// Compares successive snapshots, and creates feed entries when the health verdict or the forecast changes. The
-/// forecast says whether the services would survive the failure of one node.
+/// Compares successive snapshots, and creates entries (<see cref="Change"/>) for the monitor's feed of changes. It
+/// tracks two verdicts: the cluster's health, and the forecast, which says whether the services would survive the
+/// failure of one node. A new verdict is reported only after it has "settled", that is, lasted for some time.
 /// </summary>
 internal sealed class VerdictChanges(TimeProvider time)
 {
@@ -58,9 +59,10 @@ internal sealed class VerdictChanges(TimeProvider time)
             snapshot, ChangeKind.HealthChanged, verdict.Level, verdict.Findings.Count,
             $"the cluster's health is "
             + $"{verdict.Level.ToLowerName()}{(verdict.Summary == "" ? "" : ": ")}{verdict.Summary}");
+        var outageCount = snapshot.Survival.Count(each => each.Verdict == SurvivalVerdict.Outage);
         var forecast = CreateChange(
-            snapshot, ChangeKind.ForecastChanged, snapshot.Forecast,
-            snapshot.Survival.Count(each => each.Verdict == SurvivalVerdict.Outage), Describe(snapshot));
+            snapshot, ChangeKind.ForecastChanged, snapshot.Forecast, outageCount, Describe(snapshot));
+
         // A forecast of an outage causes a health warning. While the forecast is recomputed it is unknown, so the
         // warning disappears and the health looks OK, although the warning will probably return. In that case wait as
         // long as for an unknown forecast before reporting that the health is OK.
@@ -76,8 +78,8 @@ internal sealed class VerdictChanges(TimeProvider time)
     }
 
     /// <summary>
-    /// Returns the text that is compared to detect a change. For a known forecast, different nodes or causes count as a
-    /// change too.
+    /// Returns the text that is compared to detect a change. Normally that is the state, such as "ok". For a known
+    /// forecast it is the whole text, so that different nodes or causes count as a change too.
     /// </summary>
     private static string ComparisonKeyOf(Change change) =>
         change is { Kind: ChangeKind.ForecastChanged, State: not "unknown" } ? change.Text : change.State;
@@ -95,11 +97,12 @@ internal sealed class VerdictChanges(TimeProvider time)
     };
 
     /// <summary>
-    /// Creates a change. Its text is truncated as the journal would truncate it, so that it compares equal after a
-    /// restart.
+    /// Creates a feed entry. Its text is truncated as the monitor's journal on disk would truncate it, so that the text
+    /// still compares equal when <see cref="Restore"/> gets it back after a restart.
     /// </summary>
     private static Change CreateChange(Snapshot snapshot, ChangeKind kind, Enum state, int count, string text)
     {
+        // The converted bytes are discarded. The call only measures how many characters fit into the byte limit.
         System.Text.Unicode.Utf8.FromUtf16(text, stackalloc byte[WireBounds.Text], out var fittingLength, out _);
         var status = snapshot.Status;
         var localNode = status.Nodes.FirstOrDefault(each => each.Name == status.Details.Node);

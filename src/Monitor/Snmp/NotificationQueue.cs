@@ -3,10 +3,11 @@ using Ocf.Monitoring;
 namespace Ocf.Monitor;
 
 /// <summary>
-/// Numbers and logs SNMP notifications, and queues them in order until the master agent has accepted them.
+/// Numbers and logs SNMP notifications, and queues them in order until the master agent has accepted them. The master
+/// agent is the machine's SNMP daemon, to which Ocf's monitor connects as a subagent.
 /// </summary>
 /// <param name="sequence">The number of the last notification.</param>
-/// <param name="position">The feed position of the last change that was added.</param>
+/// <param name="position">The position, in the feed of cluster changes, of the last change that was added.</param>
 /// <param name="time">The clock for notifications about the subagent itself.</param>
 internal sealed class NotificationQueue(long sequence, long position, TimeProvider time)
 {
@@ -63,6 +64,7 @@ internal sealed class NotificationQueue(long sequence, long position, TimeProvid
         }
     }
 
+    /// <summary>Removes the oldest waiting notification, and counts it as sent or as dropped.</summary>
     public void RemoveFirst(bool wasSent)
     {
         lock (_gate)
@@ -71,8 +73,8 @@ internal sealed class NotificationQueue(long sequence, long position, TimeProvid
             if (wasSent) _sent++;
             else _dropped++;
 
-            // Report drops explicitly, because few managers compare sequence numbers. Queue one such report at a time,
-            // to avoid a storm.
+            // Now that there is room, report the notifications that were dropped from a full queue, because few SNMP
+            // managers notice a gap in the sequence numbers. Queue one such report at a time, to avoid a storm.
             if (_unreportedDrops == 0 || _waiting.Exists(each => each.Type == NotificationType.Dropped)) return;
             Add(NotificationType.Dropped, $"{_unreportedDrops} notifications were dropped from a full queue",
                 _unreportedDrops);

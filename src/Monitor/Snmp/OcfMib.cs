@@ -2,7 +2,15 @@ using Ocf.Resources;
 
 namespace Ocf.Monitor;
 
-/// <summary>The current contents of OCF-MIB. The cluster's tables are built on demand, once per snapshot.</summary>
+/// <summary>
+/// Provides the current values of OCF-MIB, the variables that the monitor serves over SNMP. The cluster's tables are
+/// built on demand, once for each snapshot of the node's status.
+/// </summary>
+/// <remarks>
+/// An SNMP client reads the variables one by one, in order, which is called a walk. The cluster may change during a
+/// walk. So the first and the last variable hold the same counter (the generation), which changes with the tables. If
+/// the client reads two different values, it knows that its walk is inconsistent.
+/// </remarks>
 internal sealed class OcfMib(IClusterObserver observer, NotificationQueue queue, TimeProvider time)
 {
     private static readonly TimeSpan MaxReuseDuration = TimeSpan.FromSeconds(1);
@@ -15,6 +23,7 @@ internal sealed class OcfMib(IClusterObserver observer, NotificationQueue queue,
     /// <summary>How often the hash of the tables has changed, which advances <c>ocfGeneration</c>.</summary>
     private long _changeCount;
 
+    // When the snapshot was read, and how long it may be reused before the node is asked again.
     private long _readAt;
     private TimeSpan _reuseDuration;
     private int _stateHash;
@@ -78,8 +87,9 @@ internal sealed class OcfMib(IClusterObserver observer, NotificationQueue queue,
         var snapshot = (await reading) with { Age = TimeSpan.Zero, Sequence = 0 };
         if (snapshot != _snapshot) Rebuild(snapshot);
 
-        // The master asks for each variable separately, so while the cluster changes a walk would wait for the node at
-        // each one. Reuse the snapshot for as long as it took to read, so that the walk waits only half of the time.
+        // The SNMP master agent asks for each variable separately. While the cluster changes, each request would have
+        // to wait for a new snapshot. So reuse a snapshot for as long as it took to read: a walk then spends only half
+        // of its time waiting.
         _readAt = time.GetTimestamp();
         var readDuration = hasWaited ? time.GetElapsedTime(began, _readAt) : TimeSpan.Zero;
         _reuseDuration = readDuration < MaxReuseDuration ? readDuration : MaxReuseDuration;

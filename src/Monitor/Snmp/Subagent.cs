@@ -3,7 +3,14 @@ using System.Net.Sockets;
 
 namespace Ocf.Monitor;
 
-/// <summary>An AgentX subagent that serves OCF-MIB through snmpd, and turns changes into notifications.</summary>
+/// <summary>
+/// An AgentX subagent that serves OCF-MIB through snmpd (the master agent), and turns changes into notifications.
+/// </summary>
+/// <remarks>
+/// Two tasks share a queue. One follows the cluster's changes and queues a notification for each that is to be
+/// reported. The other keeps a session with the master agent and sends the queue. A cursor records the last change that
+/// was sent, so that the next run continues there.
+/// </remarks>
 internal sealed class Subagent
 {
     private const string ServingState = "serving OCF-MIB";
@@ -139,6 +146,7 @@ internal sealed class Subagent
         await session.CloseAsync(cancellation);
     }
 
+    /// <summary>Returns whether the node's name is known, or notifications should no longer wait for it.</summary>
     private async Task<bool> MaySendAsync(CancellationToken stop, CancellationToken cancellation) =>
         await _mib.IdentifyAsync(cancellation) || stop.IsCancellationRequested
         || _time.GetElapsedTime(_startedAt) >= IdentityTimeout;

@@ -1,6 +1,9 @@
 namespace Ocf.Monitor;
 
-/// <summary>A token bucket for notifications. Its burst fits the default UDP buffer of a receiver.</summary>
+/// <summary>
+/// Limits the rate of SNMP notifications with a token bucket. The burst is small enough to fit into a receiver's
+/// default UDP buffer.
+/// </summary>
 internal sealed class Throttle(TimeProvider time)
 {
     private const int Burst = 50, PerSecond = 100;
@@ -10,14 +13,15 @@ internal sealed class Throttle(TimeProvider time)
     private readonly long _origin = time.GetTimestamp();
 
     /// <summary>
-    /// When the latest notification may be sent, relative to <see cref="_origin"/>. Each one moves it on by
-    /// <see cref="Interval"/>. It may lag behind the present by up to a burst, which represents the saved tokens.
+    /// When the latest notification may be sent, relative to <see cref="_origin"/>. Each notification advances this
+    /// time by <see cref="Interval"/>. Each interval by which it lags behind the present is one saved token.
     /// </summary>
     private TimeSpan _sendAt = TimeSpan.MinValue;
 
     public Task WaitAsync(CancellationToken cancellation)
     {
         var now = time.GetElapsedTime(_origin);
+        // However long the pause was, at most one burst of tokens is saved.
         var earliest = now - (Burst * Interval);
         _sendAt = (_sendAt > earliest ? _sendAt : earliest) + Interval;
         return _sendAt > now ? Task.Delay(_sendAt - now, time, cancellation) : Task.CompletedTask;

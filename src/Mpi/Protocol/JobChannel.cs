@@ -19,6 +19,7 @@ internal sealed class JobChannel(Group group, MpiJob job)
 
     /// <summary>
     /// Joins a job's group, with rules that keep other clients from sending to it and from expelling its members.
+    /// <paramref name="ticket"/> is the token with which a node's proxy gets admitted; the job's submitter has none.
     /// </summary>
     public static Task<Group> JoinAsync(Cluster cluster, string jobId, string ticket, CancellationToken stop) =>
         cluster.JoinAsync(

@@ -3,6 +3,7 @@ using System.Buffers.Binary;
 namespace Ocf.Mpi;
 
 /// <summary>A message between a job's runner (<c>ocf mpi run</c>) and its proxies, one on each node.</summary>
+/// <remarks>A rank is one process of the MPI job, and is known by its number.</remarks>
 internal sealed record JobMessage(JobMessageKind Kind, int Rank = 0, int Code = 0, ReadOnlyMemory<byte> Data = default)
 {
     private const int RankOffset = 1;
@@ -41,15 +42,18 @@ internal enum JobMessageKind : byte
 
     /// <summary>Standard input for rank 0. Empty data means the end of the file.</summary>
     Input,
+    /// <summary>A proxy has passed input on to rank 0, so the runner may send more.</summary>
     InputWritten,
 
     /// <summary>Output of a rank. The code is the file descriptor, 1 or 2.</summary>
     Output,
+    /// <summary>The runner has written a rank's output, so that rank's proxy may send more.</summary>
     OutputWritten,
 
+    /// <summary>A rank has sent <c>init</c> in PMI, the protocol between an MPI process and its launcher.</summary>
     Initialized,
 
-    /// <summary>A PMI put. The data is a key, a space and a value.</summary>
+    /// <summary>A rank publishes a value to the others (a PMI put). The data is a key, a space and a value.</summary>
     Put,
     BarrierEntered,
     Finalized,

@@ -20,7 +20,10 @@ internal sealed record MpiJob(string Id, string Runner, byte[] Secret, int Size,
 {
     public const int MaxRanks = 1024;
 
-    /// <summary>The key prefixes of the state entries of running jobs, and of the nodes' launchers.</summary>
+    /// <summary>
+    /// The key prefixes of the state entries of running jobs, and of the launchers, which start a job's ranks on their
+    /// nodes.
+    /// </summary>
     public const string JobKeyPrefix = ClusterEntry.Prefix + "mpi/jobs/";
     public const string LauncherKeyPrefix = ClusterEntry.Prefix + "mpi/launchers/";
 
@@ -47,8 +50,8 @@ internal sealed record MpiJob(string Id, string Runner, byte[] Secret, int Size,
     public int[] RanksOn(string node) => [.. Enumerable.Range(0, Size).Where(rank => NodeOf(rank) == node)];
 
     /// <summary>
-    /// Returns the token with which a proxy on that node proves that it has read the job's entry. Each token admits one
-    /// member to the group.
+    /// Returns the ticket with which the job's process on that node proves that it has read the job's entry. Each
+    /// ticket admits one member to the job's process group.
     /// </summary>
     public string ComputeTicket(string node) =>
         Convert.ToHexString(HMACSHA256.HashData(Secret, Encoding.UTF8.GetBytes(node)));

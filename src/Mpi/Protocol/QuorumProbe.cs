@@ -27,6 +27,8 @@ internal static class QuorumProbe
         while (misses < MaxMisses)
         {
             await Task.Delay(Interval, stop);
+
+            // Each second counts as a miss, unless the pending probe has completed and shows quorum.
             misses++;
             if (!probe.IsCompleted) continue;
             if (probe is { IsCompletedSuccessfully: true, Result.IsQuorate: true }) misses = 0;

@@ -3,7 +3,10 @@ using System.Text;
 
 namespace Ocf.Mpi;
 
-/// <summary>Decides when a job is over and with which exit code, by the rules of MPICH's <c>mpiexec</c>.</summary>
+/// <summary>
+/// Decides when an MPI job is over and with which exit code, by the rules of MPICH's <c>mpiexec</c>. A rank is one
+/// process of the job.
+/// </summary>
 internal sealed class JobOutcome(MpiJob job)
 {
     /// <summary>
@@ -15,6 +18,8 @@ internal sealed class JobOutcome(MpiJob job)
     private readonly ConcurrentQueue<(int Code, string Reason)> _failures = [];
     private readonly HashSet<int> _finalizedRanks = [];
     private readonly HashSet<int> _failedRanks = [];
+
+    // The last rank that exited without MPI_Finalize. That is a failure only if some rank of the job uses MPI.
     private (int Rank, int Code)? _earlyExit;
     private bool _usesMpi;
     private int _exitedCount;

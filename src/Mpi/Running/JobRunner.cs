@@ -5,6 +5,15 @@ namespace Ocf.Mpi;
 /// <summary>
 /// Coordinates an MPI job: admits its proxies to the group, starts the job, and stops it once its outcome is known.
 /// </summary>
+/// <remarks>
+/// This class runs in <c>ocf mpi run</c>, which holds the job's "entry" in the replicated state. On each of the job's
+/// nodes, a launcher service reads the entry and starts a "proxy", which runs the job's processes there.
+/// <list type="number">
+/// <item>Each proxy applies to join the job's process group, and is admitted if it proves that it read the entry.</item>
+/// <item>When all proxies have joined, the runner sends <c>Start</c>, and relays the job's input and output.</item>
+/// <item>When the outcome is known, the runner sends <c>Stop</c>, and ends after the last output.</item>
+/// </list>
+/// </remarks>
 internal sealed class JobRunner
 {
     /// <summary>How long a failed job waits for its last output.</summary>
@@ -22,6 +31,8 @@ internal sealed class JobRunner
 
     // The member ids of the proxies that have joined, and are neither stopped nor lost.
     private readonly HashSet<string> _activeProxyIds = [];
+
+    // The nodes whose proxy has not joined yet. The start timeout reads this on another thread.
     private volatile string[] _awaitedNodes;
     private bool _isStopping;
 
@@ -45,6 +56,7 @@ internal sealed class JobRunner
         using (_tasks)
         using (startTimeout.Register(OnStartTimeout))
         {
+            // Fails the job if the local node is frozen, or its partition has no quorum.
             _tasks.Start(cancellation => QuorumProbe.WatchAsync(cluster, cancellation));
             _tasks.Start(ProcessGroupEventsAsync);
             _tasks.Start(async cancellation =>
@@ -93,9 +105,10 @@ internal sealed class JobRunner
     /// <summary>Answers a request to join the group: admits one proxy for each node, and refuses the rest.</summary>
     private void OnJoinRequest(GroupMember applicant)
     {
-        // Bind the ticket to its first user, because others can copy it afterwards. That user may apply again after a
-        // view change.
-        if (applicant.Text == _job.ComputeTicket(applicant.Node)) _proxyIdsByNode.TryAdd(applicant.Node, applicant.Id);
+        // The "ticket" is a password for one node, derived from the secret in the job's entry. Others can copy it once
+        // it has been shown, so only its first user becomes the node's proxy. That user may apply again in a new view.
+        var hasValidTicket = applicant.Text == _job.ComputeTicket(applicant.Node);
+        if (hasValidTicket) _proxyIdsByNode.TryAdd(applicant.Node, applicant.Id);
         var isAdmitted = IsProxy(applicant);
         _tasks.Start(cancellation => JobChannel.RetryAsync(
             () => isAdmitted ? _group.AdmitAsync(applicant) : _group.RefuseAsync(applicant), cancellation));
@@ -138,6 +151,7 @@ internal sealed class JobRunner
     {
         _isStopping = true;
         await _channel.SendAsync(new(JobMessageKind.Stop), cancellation);
+        // A successful job ends with its output. A failed one may never finish its output, so limit the wait.
         if (!_outcome.HasFailed) return;
         await Task.Delay(DrainTimeout, cancellation);
         _tasks.Complete();

@@ -16,7 +16,7 @@ internal sealed class JobStreams(JobChannel channel)
     /// </summary>
     private const int InputChunkBytes = 30 << 10;
 
-    // Bounded by the proxies, which wait for acknowledgements.
+    // The queue stays small, because each sender waits for an acknowledgement (OutputWritten) of its output.
     private readonly Channel<JobMessage> _output = Channel.CreateUnbounded<JobMessage>();
     private readonly SemaphoreSlim _inputWritten = new(0);
 
@@ -32,6 +32,7 @@ internal sealed class JobStreams(JobChannel channel)
     {
         await foreach (var message in _output.Reader.ReadAllAsync(cancellation))
         {
+            // In an output message, Code is the file descriptor: standard output or standard error.
             await RunOnDedicatedThread(() => Write(message.Code, message.Data.Span));
             await channel.SendAsync(new(JobMessageKind.OutputWritten, message.Rank), cancellation);
         }

@@ -6,8 +6,9 @@ using Ocf.Groups;
 namespace Ocf.Mpi;
 
 /// <summary>
-/// Chooses a job's nodes, and holds the job's group and state entry while it runs. Both disappear when this process
-/// ends.
+/// Submits an MPI job for <c>ocf mpi run</c>. It chooses the nodes, creates a process group for the job's messages, and
+/// publishes the job as an entry of the replicated state. The launcher (<c>ocf mpi serve</c>) on each chosen node then
+/// starts the ranks, which are the job's processes. The group and the entry disappear when this process ends.
 /// </summary>
 /// <param name="ranks">The number of ranks; null for one on each node.</param>
 /// <param name="nodes">The nodes to use; null for all that have a launcher.</param>
@@ -15,6 +16,7 @@ internal sealed class JobSubmission(RankCommand command, int? ranks, string[]? n
 {
     private const string Remedy = "run 'systemctl enable --now ocf-mpi' or 'ocf mpi serve --user NAME'";
 
+    /// <summary>Runs the job, and returns its exit code. <paramref name="timeout"/> limits only the start.</summary>
     public async Task<int> RunAsync(Cluster cluster, TimeSpan timeout, CancellationToken stop)
     {
         using var startTimeout = CancellationTokenSource.CreateLinkedTokenSource(stop);
@@ -27,7 +29,8 @@ internal sealed class JobSubmission(RankCommand command, int? ranks, string[]? n
         var firstView = await group.ReadAsync(startTimeout.Token).OfType<GroupMembers>()
             .FirstAsync(each => each.Members.Count > 0, startTimeout.Token);
         var secret = RandomNumberGenerator.GetBytes(32);
-        var job = new MpiJob(id, firstView.Members[0].Id, secret, size, [.. hosts.Take(size)], command);
+        var ownMemberId = firstView.Members[0].Id;
+        var job = new MpiJob(id, ownMemberId, secret, size, [.. hosts.Take(size)], command);
         var entry = new HoldEntry(MpiJob.JobKeyPrefix + id, job.ToJson(), IsExclusive: false);
         TextLimit.Check(entry.Value, StateLimits.Value, "the job with its arguments and variables");
         await using var hold = await Hold.AcquireAsync(cluster.HoldConnections, entry, startTimeout.Token);
@@ -36,6 +39,7 @@ internal sealed class JobSubmission(RankCommand command, int? ranks, string[]? n
 
     private async Task<MpiHost[]> FindHostsAsync(Cluster cluster, CancellationToken stop)
     {
+        // Each launcher holds an entry whose value is its protocol version. The entry's holder is the launcher's node.
         var launchersByNode =
             (await cluster.State.ListAsync(MpiJob.LauncherKeyPrefix, stop)).ToLookup(each => each.Holder);
         var membership = await cluster.GetMembershipAsync(stop);

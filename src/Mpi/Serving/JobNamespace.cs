@@ -4,9 +4,10 @@ using Ocf.Real;
 namespace Ocf.Mpi;
 
 /// <summary>
-/// Runs a job's proxy as process 1 of a new PID namespace. When the proxy ends, the kernel kills everything else in the
-/// namespace, even daemons, and frees their System V memory. The ranks on a node share the namespace, because MPICH
-/// maps memory through /proc.
+/// Runs the proxy of an MPI job as process 1 of a new PID namespace. The proxy is the process that starts the job's
+/// ranks (its worker processes) on this node. When the proxy ends, the kernel kills everything else in the namespace,
+/// even daemons, and frees their System V memory. The ranks on a node share the namespace, because the MPI library
+/// MPICH maps their memory through /proc.
 /// </summary>
 internal sealed class JobNamespace(ChildProcess unshare, Stream input) : IDisposable
 {

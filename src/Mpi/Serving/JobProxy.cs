@@ -7,6 +7,17 @@ namespace Ocf.Mpi;
 /// <summary>
 /// Runs a job's ranks on one node. However the proxy ends, its ranks end with it (see <see cref="JobNamespace"/>).
 /// </summary>
+/// <remarks>
+/// A "rank" is one process of an MPI job. The "runner" is the command <c>ocf mpi run</c>, which controls the job. On
+/// each node a "launcher" starts this proxy, which then works as follows:
+/// <list type="number">
+/// <item>It joins the job's process group, through which it exchanges encrypted messages with the runner.</item>
+/// <item>On <c>Start</c>, it starts its ranks, and then forwards their input, output and exit status. It also serves
+/// PMI, the protocol by which ranks exchange key-value pairs and wait at barriers.</item>
+/// <item>On <c>Stop</c>, it kills the ranks, forwards their remaining output, and ends.</item>
+/// </list>
+/// The proxy also ends if the launcher or the runner is gone, or the node stays without quorum.
+/// </remarks>
 internal sealed class JobProxy(JobChannel channel, MpiJob job, string node, RankUser user, JobTasks tasks)
 {
     /// <summary>How many chunks of output may await the runner's acknowledgement before the ranks block.</summary>
@@ -19,8 +30,8 @@ internal sealed class JobProxy(JobChannel channel, MpiJob job, string node, Rank
     private volatile bool _isStopping;
 
     /// <summary>
-    /// Runs a proxy, which must be process 1 of its namespace. <paramref name="launcher"/> is the input from the
-    /// launcher: it has the job on one line, and ends when the launcher does.
+    /// Runs a proxy, which must be process 1 of its PID namespace. The launcher writes the job as one line to
+    /// <paramref name="launcher"/>, and keeps that stream open as long as it lives.
     /// </summary>
     public static async Task RunAsync(Cluster cluster, string node, RankUser user, TextReader launcher)
     {
@@ -35,6 +46,7 @@ internal sealed class JobProxy(JobChannel channel, MpiJob job, string node, Rank
         tasks.Start(cancellation => QuorumProbe.WatchAsync(cluster, cancellation));
         tasks.Start(async cancellation =>
         {
+            // The ticket is a token that admits this node's proxy to the job's group.
             await using var group = await JobChannel.JoinAsync(cluster, job.Id, job.ComputeTicket(node), cancellation);
             var proxy = new JobProxy(new JobChannel(group, job), job, node, user, tasks);
             await foreach (var groupEvent in group.ReadAsync(cancellation)) proxy.OnEvent(groupEvent);
@@ -90,6 +102,7 @@ internal sealed class JobProxy(JobChannel channel, MpiJob job, string node, Rank
         catch (IOException fault)
         {
             var reason = Encoding.UTF8.GetBytes($"could not be started: {fault.Message}");
+            // The list has the ranks that did start, so the next one has failed.
             var failedRank = rankNumbers[_ranks.Count];
             var failure = new JobMessage(JobMessageKind.Failed, failedRank, ExitCode.Unavailable, reason);
             tasks.Start(cancellation => channel.SendAsync(failure, cancellation));
@@ -100,6 +113,7 @@ internal sealed class JobProxy(JobChannel channel, MpiJob job, string node, Rank
             tasks.Start(cancellation => ServeRankAsync(rank, cancellation));
             tasks.Start(cancellation =>
             {
+                // Descriptors 1 and 2 are the rank's standard output and standard error.
                 var forwarding = Task.WhenAll(
                     ForwardOutputAsync(rank, descriptor: 1, cancellation),
                     ForwardOutputAsync(rank, descriptor: 2, cancellation));
@@ -113,7 +127,7 @@ internal sealed class JobProxy(JobChannel channel, MpiJob job, string node, Rank
 
     private async Task ServeRankAsync(RankProcess rank, CancellationToken cancellation)
     {
-        // The rank's last command, such as an abort, is reported before its exit.
+        // Serve the rank's PMI commands to their end first, so that a last one, such as an abort, precedes the exit.
         await new PmiSession(rank, job, channel, _exchange).ServeAsync(cancellation);
         var status = await rank.Exit;
         var wasKilledByProxy = _isStopping && status == Libc.Kill;

@@ -3,16 +3,21 @@ using Ocf.Groups;
 
 namespace Ocf.Mpi;
 
-/// <summary><c>ocf mpi serve</c>: registers its node, and runs a proxy for each job entry that names it.</summary>
+/// <summary><c>ocf mpi serve</c>: the launcher, which starts this node's part of each MPI job.</summary>
+/// <remarks>
+/// The launcher registers by holding an entry in the replicated state. A held entry lasts only while its client does.
+/// A job is another held entry, which lists the job's nodes. For each job that lists this node, the launcher starts a
+/// proxy: a child process that runs the job's ranks here. The proxy is ended when the job's entry disappears.
+/// </remarks>
 internal sealed class MpiLauncher(Cluster cluster, string? socket, RankUser user, Terminal terminal)
 {
     private static readonly TimeSpan RetryPause = TimeSpan.FromSeconds(1);
 
-    // The proxies, by the key of the job's entry. One that has ended stays here, so that no job starts twice.
+    // The proxies, by the key of the job's entry. A proxy that has exited stays here, so that no job starts twice.
     private readonly Dictionary<string, JobNamespace> _jobs = [];
     private string _lastLine = "";
 
-    /// <summary>Runs until the process is killed. Its entry and its proxies need no cleanup.</summary>
+    /// <summary>Runs until the process is killed. The registration and the proxies need no cleanup then.</summary>
     public async Task RunAsync()
     {
         JobNamespace.CheckPrerequisites(user);
@@ -41,6 +46,7 @@ internal sealed class MpiLauncher(Cluster cluster, string? socket, RankUser user
         }
     }
 
+    /// <summary>Registers this launcher, and then starts and ends proxies until the registration is lost.</summary>
     private async Task ServeAsync()
     {
         var node = (await cluster.GetMembershipAsync()).Node;
@@ -51,11 +57,12 @@ internal sealed class MpiLauncher(Cluster cluster, string? socket, RankUser user
         {
             await foreach (var update in cluster.State.WatchAsync(MpiJob.JobKeyPrefix, hold.Lost))
             {
-                // A snapshot lists no removals, so the jobs that it lacks have ended.
+                // IsWhole marks a snapshot of all jobs. It lists no removals, so the jobs that it lacks have ended.
                 var endedKeys = update.IsWhole
                     ? _jobs.Keys.Except(update.Entries.Select(each => each.Key))
                     : update.Removed;
                 EndProxies(endedKeys);
+                // The token identifies this registration, so that a later launcher does not run the same job again.
                 foreach (var entry in update.Entries) StartProxy(entry, new MpiHost(node, hold.Token));
             }
         }
@@ -68,7 +75,8 @@ internal sealed class MpiLauncher(Cluster cluster, string? socket, RankUser user
     /// <summary>Starts a proxy if a client holds the job's entry, and the job names this launcher.</summary>
     private void StartProxy(Entry entry, MpiHost self)
     {
-        if (entry.Holder == "" || _jobs.ContainsKey(entry.Key)) return;
+        var isHeldByClient = entry.Holder != "";
+        if (!isHeldByClient || _jobs.ContainsKey(entry.Key)) return;
         if (MpiJob.Parse(entry.Value) is not { } job || !job.Hosts.Contains(self)) return;
         Log($"{entry.Key} from {entry.Holder}: starting {job.Command.Arguments.FirstOrDefault()}");
         string[] proxyCommand =

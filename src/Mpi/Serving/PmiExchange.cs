@@ -4,9 +4,10 @@ using System.Text;
 namespace Ocf.Mpi;
 
 /// <summary>
-/// Implements the key-value space and the barrier of PMI, MPI's process management interface. It relies on the total
-/// order of the group's messages: once a proxy has seen all ranks enter the barrier, it has also seen all their puts. A
-/// named cluster barrier is not used, because any client could enter it.
+/// Implements the key-value space and the barrier of PMI, MPI's process management interface, in the proxy that serves
+/// one node's ranks (the processes of an MPI job). Puts and barrier entries are sent to the job's process group, which
+/// delivers them in total order. So once a proxy has seen all ranks enter the barrier, it has also seen all their puts.
+/// A named cluster barrier is not used, because any client could enter it.
 /// </summary>
 internal sealed class PmiExchange(JobChannel channel, MpiJob job)
 {

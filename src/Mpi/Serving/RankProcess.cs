@@ -20,7 +20,9 @@ internal sealed class RankProcess
     private const string SearchPath = "PATH=/usr/local/bin:/usr/bin:/bin";
 
     /// <summary>
-    /// The shell script that starts a rank. It sets no variable, because <c>--env</c> may pass one of the same name.
+    /// The shell script that starts a rank. Its arguments are the working directory and then the command. It checks
+    /// both, to give a clear error, and executes the command. It sets no variable, because <c>--env</c> may pass one of
+    /// the same name.
     /// </summary>
     private const string Script = """
         ocf_fail() { printf '%s: %s\n' "$0" "$2" >&2; exit "$1"; }
@@ -124,7 +126,8 @@ internal sealed class RankProcess
             yield return buffer.AsMemory(..count);
         }
 
-        // A daemon of the rank may keep the pipe open, so only what is there now is read.
+        // The pipe has ended, or the rank was killed. A background child of the rank may still keep the pipe open, so
+        // read only what is in the pipe now, without blocking.
         var handle = (int)pipe.SafePipeHandle.DangerousGetHandle();
         ThrowIfFailed(Libc.SetFlags(handle, Libc.SetStatusFlags, Libc.NonBlocking));
         for (var i = 0; i < MaxChunksInPipe; i++)
@@ -169,6 +172,7 @@ internal sealed class RankProcess
         return new Launch("/usr/bin/env", arguments, packedVariables);
     }
 
+    /// <summary>Creates a pipe, and returns our end. <paramref name="direction"/> is as seen from our end.</summary>
     private static AnonymousPipeClientStream OpenPipe(PipeDirection direction, RankUser user, out int childDescriptors)
     {
         Span<int> ends = stackalloc int[2];

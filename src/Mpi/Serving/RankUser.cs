@@ -6,7 +6,10 @@ namespace Ocf.Mpi;
 /// <summary>The account under which a launcher runs ranks.</summary>
 internal sealed record RankUser(string Name, uint Id, uint Group, string Home)
 {
-    /// <summary>A command prefix that runs the command after it as this user, for good, at a low priority.</summary>
+    /// <summary>
+    /// A command prefix that runs the rest of the command line with normal scheduling, at a low priority, and as this
+    /// user, without any way to regain privileges.
+    /// </summary>
     public string[] CommandPrefix =>
     [
         "chrt", "--other", "0", "nice", "-n", "10",

@@ -13,7 +13,7 @@ internal abstract class CallbackStream(Session session) : SessionHandle(session)
     /// <summary>The overhead that is counted for each pending callback, besides its data.</summary>
     private const int CallbackOverheadBytes = 256;
 
-    // Completes when the first callback is posted. If it fails before that, nothing is ever posted.
+    // Completes when the first callback is posted. It faults if the open fails first, and then nothing is ever posted.
     private readonly TaskCompletionSource<bool> _firstCallback =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Lock _gate = new();
@@ -24,6 +24,7 @@ internal abstract class CallbackStream(Session session) : SessionHandle(session)
     /// </summary>
     public int Open(TimeSpan timeout)
     {
+        // The base class registers the handle, and starts HoldAsync in the background.
         Open();
         try
         {
@@ -40,11 +41,13 @@ internal abstract class CallbackStream(Session session) : SessionHandle(session)
         return Id;
     }
 
+    /// <summary>Produces the stream, and passes each callback to <see cref="Post"/>.</summary>
     protected abstract Task RunAsync(CancellationToken cancellation);
 
     /// <summary>Makes the final callback, which reports why the stream ended.</summary>
     protected abstract void OnEnd(Errno error);
 
+    /// <summary>The handle's background task. If it throws, the handle is lost.</summary>
     protected sealed override async Task HoldAsync()
     {
         try
@@ -53,7 +56,8 @@ internal abstract class CallbackStream(Session session) : SessionHandle(session)
         }
         catch (Exception fault) when (!Stopped.IsCancellationRequested)
         {
-            // Do not assume that the node has ended, because it may have dropped only this connection.
+            // Report a lost connection as an unknown outcome and not as an ended node, because the node may have
+            // dropped only this connection.
             throw await Session.TranslateErrorAsync(
                 fault is NodeUnavailableException ? new OutcomeUnknownException(fault.Message) : fault);
         }
@@ -61,6 +65,7 @@ internal abstract class CallbackStream(Session session) : SessionHandle(session)
 
     protected sealed override void OnLost(Exception fault)
     {
+        // Before the first callback, Open throws the error. After it, the client learns of the error through OnEnd.
         if (!TryFailOpen(fault)) PostLoss(fault, OnEnd);
     }
 

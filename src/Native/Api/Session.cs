@@ -30,6 +30,7 @@ internal sealed class Session : IDisposable
         Mailbox = new Mailbox();
         try
         {
+            // A special address selects a running Corosync instead of an Ocf node.
             if (_socket == CorosyncStack.Address)
             {
                 Stack = ConnectToCorosync();
@@ -94,8 +95,8 @@ internal sealed class Session : IDisposable
     }
 
     /// <summary>
-    /// If the session is closing, makes the close wait for a release, so that it reaches the node before the client can
-    /// exit.
+    /// If the session is closing, makes <see cref="Dispose"/> wait for a task that releases something, such as a lock.
+    /// The release then reaches the node before the client can exit.
     /// </summary>
     public void DelayClose(Task release)
     {
@@ -105,6 +106,7 @@ internal sealed class Session : IDisposable
     public void Dispose()
     {
         Mailbox.Dispose();
+        // Cancelling runs the handlers of the open handles, which add their releases through DelayClose.
         _closed.Cancel();
         _ended.Cancel();
         Task.WaitAny([Task.WhenAll(_pendingReleases)], CloseTimeout);

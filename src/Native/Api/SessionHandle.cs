@@ -1,8 +1,9 @@
 namespace Ocf.Native;
 
 /// <summary>
-/// The base of handles that keep something, such as a membership or a watch, alive in a background task. The task runs
-/// until the handle is closed or lost, or its session ends.
+/// The base of the C API's handles that keep something, such as a membership or a watch, alive in a background task.
+/// The task runs until the handle is closed or lost. A handle is closed by the client, directly or by closing its
+/// session. A handle is lost if its task fails, or if its session ends for another reason.
 /// </summary>
 internal abstract class SessionHandle(Session session)
 {
@@ -11,6 +12,8 @@ internal abstract class SessionHandle(Session session)
     private readonly Lock _lossLock = new();
     private CancellationTokenRegistration _onEnded;
     private CancellationTokenRegistration _onClosed;
+
+    // Why the handle was lost; null while it is not lost.
     private volatile Exception? _loss;
 
     // Set once the client must get no more callbacks: the handle is closed, or its loss has been reported.
@@ -61,7 +64,8 @@ internal abstract class SessionHandle(Session session)
     /// <summary>Records the first failure of an open handle, reports it, and stops the background task.</summary>
     protected void MarkLost(Exception fault)
     {
-        // The end of the session waits for this lock, so that its mailbox fails only after the callback is posted.
+        // When the session ends, it calls this method and then fails its mailbox, the queue of the client's callbacks.
+        // The lock makes that call wait for a concurrent one, so the loss callback is posted before the mailbox fails.
         lock (_lossLock)
         {
             if (_loss is not null || _isClosed) return;
@@ -79,7 +83,8 @@ internal abstract class SessionHandle(Session session)
     }
 
     /// <summary>
-    /// Runs a call. If the handle is closed or lost before or during a failing call, throws that error instead.
+    /// Runs a call, unless the handle is closed or lost. If the call fails and the handle has been closed or lost by
+    /// then, throws the handle's error in place of the call's.
     /// </summary>
     protected T RunGuarded<T>(Func<T> call)
     {
@@ -103,11 +108,13 @@ internal abstract class SessionHandle(Session session)
         if (!_suppressCallbacks) callback();
     };
 
+    /// <summary>Queues a callback for the client. It is dropped if the handle is closed first.</summary>
     protected Task PostAsync(Action callback) => session.Mailbox.PostAsync(WhileOpen(callback), Stopped);
 
     protected unsafe void PostLoss(Exception fault, delegate* unmanaged<int, Errno, nint, void> onLost, nint context) =>
         PostLoss(fault, error => onLost(Id, error, context));
 
+    /// <summary>Queues the callback that reports the loss. It is the last callback that the client gets.</summary>
     protected void PostLoss(Exception fault, Action<Errno> onLost) => session.Mailbox.Post(WhileOpen(() =>
     {
         _suppressCallbacks = true;

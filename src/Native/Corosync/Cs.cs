@@ -15,6 +15,7 @@ internal static class Cs
         }
     }
 
+    /// <summary>Runs a call that has no result, and returns <c>CsError.Ok</c> unless it throws.</summary>
     public static CsError Do(Action call) => Call(() =>
     {
         call();

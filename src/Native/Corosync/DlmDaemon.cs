@@ -6,17 +6,24 @@ using Ocf.Resources;
 namespace Ocf.Native;
 
 /// <summary>
-/// Behaviour of the Corosync-compatible libraries that applies only inside <c>dlm_controld</c> (paper 4.8.2).
-/// docs/internals/kernel-dlm.md explains why it is safe.
+/// Behaviour of the Corosync-compatible libraries that applies only inside <c>dlm_controld</c>, the daemon that
+/// controls the kernel's distributed lock manager (DLM). See paper 4.8.2, and docs/internals/kernel-dlm.md for safety.
 /// </summary>
+/// <remarks>
+/// When a peer is lost, the daemon starts a fence helper (<c>dlm_stonith</c>), and recovers the peer's locks once the
+/// helper succeeds. The helper must know which incarnation of the peer was lost, but the daemon passes it only a node
+/// id and a time. So this class keeps the peers' incarnations in an environment variable, which the helper inherits.
+/// </remarks>
 internal static class DlmDaemon
 {
     private static readonly bool IsDlmControld = PacemakerGuard.ProgramName == "dlm_controld";
 
-    /// <summary>The group of all daemons. Each lockspace has another one.</summary>
+    /// <summary>The process group that the daemons of all nodes join. They also join a group per lockspace.</summary>
     private static readonly string DaemonGroup = GroupName.Of("dlm:controld\0"u8);
 
     private static readonly ConcurrentDictionary<int, DlmPeer> Peers = [];
+
+    // The fencing requests that are being repeated in the background. Used as a set: the values mean nothing.
     private static readonly ConcurrentDictionary<AskDlmRecovery, bool> PendingEvictions = [];
 
     /// <summary>
@@ -31,8 +38,8 @@ internal static class DlmDaemon
     }
 
     /// <summary>
-    /// Blocks after the join until the node allows recovery. Otherwise a new daemon could acquire the locks of a node
-    /// that was lost before it joined.
+    /// Blocks the daemon after it has joined, until this node has quorum and every node is a member or known off.
+    /// Otherwise a new daemon could acquire the locks of a node that was lost before the daemon joined.
     /// </summary>
     public static void OnJoined(CorosyncHandle handle, string group)
     {
@@ -45,8 +52,8 @@ internal static class DlmDaemon
     }
 
     /// <summary>
-    /// Publishes the peers' incarnations in the environment. Runs on the daemon's thread before the daemon sees the
-    /// change, and therefore before it starts a helper.
+    /// Publishes the peers' incarnations in the environment when the group's membership changes. Runs on the daemon's
+    /// thread before the daemon sees the change, and therefore before the daemon starts a fence helper.
     /// </summary>
     public static void OnChange(string group, GroupMembers change, GroupMember? localMember)
     {
@@ -54,11 +61,13 @@ internal static class DlmDaemon
         foreach (var gone in change.Gone) RecordPeer(gone.Member, wins: false);
         foreach (var member in change.Members)
         {
+            // If two daemons want each other fenced after a split, the one with the lower node id wins the tie.
             var hasLowerId = member.Call.Node.Index < localMember?.Call.Node.Index;
             RecordPeer(member, wins: hasLowerId);
         }
 
-        // Exit on failure, because with the old value a helper would accept an earlier fencing.
+        // Exit if the variable cannot be set. With outdated incarnations, a fence helper would mistake an earlier
+        // fencing of the peer for the one that it waits for.
         var result = Libc.SetVariable(DlmPeer.EnvironmentVariable, DlmPeer.Format(Peers.Values), overwrite: 1);
         if (result != 0) Libc.Exit(1);
     }
@@ -78,8 +87,9 @@ internal static class DlmDaemon
 
     private static void RecordPeer(GroupMember member, bool wins)
     {
+        // Corosync numbers the nodes from 1.
         var id = member.Call.Node.Index + 1;
-        Peers[id] = new DlmPeer(id, member.Call.Life, wins);
+        Peers[id] = new DlmPeer(id, Incarnation: member.Call.Life, wins);
     }
 
     private static async Task EvictAsync(Cluster cluster, AskDlmRecovery request, CancellationToken ended)
@@ -90,12 +100,13 @@ internal static class DlmDaemon
             {
                 var answer = await cluster.CallAsync<DlmRecoveryTold>(request, ended).ConfigureAwait(false);
                 var response = answer.Parts[0];
+                // Member is the peer's current incarnation, and Fence is the incarnation that is to be fenced.
                 var hasRestarted = response.Member > request.Fence;
                 if (response.MayRecover || hasRestarted) break;
             }
             catch (Exception)
             {
-                // A busy node is asked again, and the handle notices a dead one itself.
+                // Retry, since the local node may only be busy. If it has died, the handle cancels the token.
             }
 
             await Task.Delay(AskDlmRecovery.Interval).ConfigureAwait(false);

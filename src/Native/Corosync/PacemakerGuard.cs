@@ -5,21 +5,24 @@ namespace Ocf.Native;
 
 /// <summary>
 /// Keeps Pacemaker off a cluster in which Ocf has fence devices or resources: two managers would fence each other's
-/// survivors, and start a resource twice. Other programs may use the libraries beside Ocf's manager.
+/// survivors, and start a resource twice. This code runs in Ocf's replacements for Corosync's client libraries, which
+/// Pacemaker loads. Programs other than Pacemaker may use those libraries without this check.
 /// </summary>
 internal static partial class PacemakerGuard
 {
     private const int DaemonCritical = 3 << 3 | 2; // The syslog priority LOG_DAEMON | LOG_CRIT.
 
-    private static readonly TimeSpan NoWait = TimeSpan.FromMilliseconds(1), Timeout = TimeSpan.FromMinutes(1);
+    // How long the node waits for other members before it returns a status. Zero would mean a whole token timeout.
+    private static readonly TimeSpan NoWait = TimeSpan.FromMilliseconds(1);
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>The name of the program that has loaded this library.</summary>
     public static string ProgramName { get; } = Path.GetFileName(Environment.ProcessPath) ?? "";
 
     /// <summary>
-    /// In a Pacemaker daemon, refuses the handle if there is a conflict now, and fails it if a later change creates
-    /// one.
+    /// Guards a new connection to the node, if this process is a Pacemaker daemon. Throws if Ocf has fence devices or
+    /// resources now. Otherwise watches the configuration, and fails the connection if it gains any.
     /// </summary>
     public static void Attach(CorosyncHandle handle)
     {
@@ -72,7 +75,8 @@ internal static partial class PacemakerGuard
             }
             catch (Exception)
             {
-                // A busy node must not cost Pacemaker its membership, and the handle notices a dead one itself.
+                // Ignore other errors, and try again. A timeout of a busy node must not cost Pacemaker its membership,
+                // and if the node is dead, the handle notices that itself.
             }
 
             await Task.Delay(PollInterval).ConfigureAwait(false);

@@ -8,8 +8,9 @@ namespace Ocf.Native;
 
 /// <summary>
 /// A connection to the node whose descriptor the client polls. The descriptor must be the socket itself, because
-/// Pacemaker checks the credentials of its peer. To keep it readable while callbacks are pending, the last byte read is
-/// only peeked at, and stays ("is held") in the kernel until <see cref="Release"/>.
+/// Pacemaker checks the credentials of its peer. The descriptor must also stay readable while answers that were already
+/// read still wait for their callbacks. So the last byte of each read is only peeked at. This "held" byte stays in the
+/// kernel until <see cref="Release"/>.
 /// </summary>
 internal sealed class PolledSocket : IDisposable
 {
@@ -27,7 +28,7 @@ internal sealed class PolledSocket : IDisposable
     {
         try
         {
-            // Asynchronous calls would wake a thread of the runtime for each answer.
+            // Connect synchronously. After an asynchronous call, each answer would wake a thread of the .NET runtime.
             _socket.SendTimeout = TimeoutMilliseconds;
             _socket.Connect(new UnixDomainSocketEndPoint(path));
             _socket.Blocking = false;
@@ -80,7 +81,8 @@ internal sealed class PolledSocket : IDisposable
         var count = _socket.Receive(freeSpace, SocketFlags.Peek, out var error);
         if (error == SocketError.WouldBlock) return false;
         if (count <= 0) throw ConnectionEndedError();
-        // The held byte hides the end of the stream from a read, but not from an empty write.
+        // While a byte is held, a read never reports the end of the stream. So if nothing new has arrived, send zero
+        // bytes, which fails if the node has closed the connection.
         if (count == heldCount) _socket.Send(ReadOnlySpan<byte>.Empty, SocketFlags.None, out error);
         if (error is not (SocketError.Success or SocketError.WouldBlock)) throw ConnectionEndedError();
         // Consume everything that was peeked at, except for the last byte.
@@ -124,6 +126,7 @@ internal sealed class PolledSocket : IDisposable
         }
         catch (Exception closed) when (closed is ObjectDisposedException or SocketException)
         {
+            // Report a closed socket as ready, so that the caller stops waiting.
             return true;
         }
     }
@@ -136,12 +139,14 @@ internal sealed class PolledSocket : IDisposable
     private static NodeUnavailableException ConnectionEndedError() => new("the connection to the node has ended");
 
     /// <summary>
-    /// Compacts or grows the buffer. Its first byte stays free, because the held byte is read again before the new
-    /// ones.
+    /// Moves the undecoded bytes to index 1 of the buffer, and grows the buffer if it is full. Index 0 stays free so
+    /// that <see cref="Fill"/> can read the held byte again, just before the new ones, even if nothing is undecoded.
     /// </summary>
     private void MakeRoom()
     {
-        var mustGrow = _end == _buffer.Length && (_begin == 1 || _buffer.Length < MaxReadBytes);
+        var isFull = _end == _buffer.Length;
+        var isAlreadyCompact = _begin == 1;
+        var mustGrow = isFull && (isAlreadyCompact || _buffer.Length < MaxReadBytes);
         var target = mustGrow ? new byte[2 * _buffer.Length] : _buffer;
         _buffer.AsSpan(_begin.._end).CopyTo(target.AsSpan(1));
         _buffer = target;

@@ -6,6 +6,11 @@ namespace Ocf.Native;
 /// Runs the ASTs (libdlm's completion and blocking callbacks) of one lockspace handle in order. They run on the
 /// handle's thread, in <c>dlm_dispatch</c>, or during a synchronous call.
 /// </summary>
+/// <remarks>
+/// To dispatch is to run queued ASTs. If the handle has a thread of its own, that thread dispatches. Otherwise the
+/// client's thread that last called <see cref="Dispatch"/> is expected to continue. If an AST then waits for too long,
+/// a thread that is blocked in <see cref="RunUntil"/> takes over.
+/// </remarks>
 internal sealed unsafe class AstQueue : IDisposable
 {
     /// <summary>The stack size that glibc usually gives a thread.</summary>
@@ -19,6 +24,7 @@ internal sealed unsafe class AstQueue : IDisposable
 
     private static readonly ConcurrentDictionary<int, AstQueue> QueuesByFd = [];
 
+    // The queue of callbacks, with the descriptor that the client polls.
     private readonly Mailbox _mailbox = new();
 
     // The lockspace's monitor, which guards the fields below.
@@ -26,7 +32,11 @@ internal sealed unsafe class AstQueue : IDisposable
 
     // The handle's own dispatching thread, if the client has started one.
     private Thread? _thread;
+
+    // The thread that last called Dispatch; null if none has, or if another thread has taken over.
     private Thread? _lastDispatcher;
+
+    // The Environment.TickCount64 from which another thread may take over.
     private long _takeoverAt;
     private int _pendingCount;
     private bool _isClosed;
@@ -68,6 +78,7 @@ internal sealed unsafe class AstQueue : IDisposable
         Monitor.PulseAll(_gate);
     }
 
+    /// <summary>Makes every later dispatch throw this exception, once no ASTs are left.</summary>
     public void Fail(ErrnoException failure) => _mailbox.Fail(failure);
 
     /// <summary>Runs the pending ASTs on the calling thread, without waiting for more.</summary>

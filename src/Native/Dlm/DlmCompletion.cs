@@ -3,8 +3,9 @@ using Ocf.Locks;
 namespace Ocf.Native;
 
 /// <summary>
-/// Writes the single result of a lock request to its status block, and to those of the cancellations and forced unlocks
-/// that overlapped it.
+/// Delivers the result of a lock request to a C client of the DLM library. The client passes a status block with each
+/// request, and reads the result from there. If the client cancels or forcibly unlocks the lock while the request is
+/// pending, those calls get the same result in their own status blocks.
 /// </summary>
 /// <param name="request">The request that began the operation.</param>
 /// <param name="readsValue">Whether a grant copies the lock's value block to the client.</param>
@@ -12,9 +13,10 @@ internal sealed unsafe class DlmCompletion(DlmRequest request, bool readsValue)
 {
     private readonly HashSet<nint> _statusBlocks = [(nint)request.Block];
 
-    /// <summary>The address of the client's completion callback, or zero if none is to be called.</summary>
+    /// <summary>The address of the client's completion callback, which DLM calls an AST; zero for none.</summary>
     public nint Ast { get; set; }
 
+    /// <summary>The client's argument for the completion callback.</summary>
     public nint Argument { get; set; }
 
     /// <summary>Null until the result is in the status blocks.</summary>

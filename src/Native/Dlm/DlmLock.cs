@@ -36,13 +36,15 @@ internal sealed unsafe class DlmLock
     /// <summary>Requests the lock, or its conversion.</summary>
     public DlmCompletion Request(DlmRequest request)
     {
-        // A request with the ValueBlock flag writes the lock's value if it may. Otherwise it reads the value, unless it
-        // converts to a weaker mode. The modes are ordered by strength.
+        // With the ValueBlock flag, a request also transfers the small value that is stored with the lock. It writes
+        // the value if the held mode permits that. Otherwise it reads the value, unless it converts to a weaker mode.
+        // The modes are ordered by strength.
         var mayWrite = _lock.MayWriteValue(request.Mode);
         var isDownConversion = _lock.Grant is { } currentGrant && request.Mode < currentGrant.Mode;
         var readsValue = request.Has(DlmFlags.ValueBlock) && !mayWrite && !isDownConversion;
         var completion = new DlmCompletion(request, readsValue)
         {
+            // Ast is a C function pointer, and zero means that no routine is called.
             Ast = request.IsSynchronous ? 0 : request.Ast,
             Argument = request.Argument,
         };

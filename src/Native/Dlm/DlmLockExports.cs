@@ -7,6 +7,11 @@ namespace Ocf.Native;
 /// The lock functions of <c>libdlm.h</c>. The header declares two arguments as unused: the parent, which is named
 /// <c>_</c> here, and the range, which comes last and is omitted.
 /// </summary>
+/// <remarks>
+/// A <c>dlm_ls_</c> function uses the lockspace of its handle, and the others use the default lockspace. <c>ast</c> is
+/// the caller's callback for a completed request, and <c>bast</c> its callback for a lock that blocks another request.
+/// Both receive <c>argument</c>. <c>Posix.Run</c> returns 0, or sets errno and returns -1 if the call throws.
+/// </remarks>
 internal static unsafe class DlmLockExports
 {
     [UnmanagedCallersOnly(EntryPoint = "dlm_lock")]
@@ -73,6 +78,10 @@ internal static unsafe class DlmLockExports
         Lockspaces.GetByHandle(handle).CancelDeadlock(id);
     });
 
+    /// <summary>
+    /// The simplified call: waits for a lock on a null-terminated name, and stores the lock's id in
+    /// <paramref name="id"/>.
+    /// </summary>
     [UnmanagedCallersOnly(EntryPoint = "lock_resource")]
     public static int LockResource(byte* name, LockMode mode, DlmFlags flags, uint* id) => Posix.Run(() =>
     {

@@ -6,6 +6,10 @@ namespace Ocf.Native;
 /// <summary>
 /// Implements a <c>dlm_lshandle_t</c>: an open lockspace with its connection, its locks and its AST queue.
 /// </summary>
+/// <remarks>
+/// An AST is libdlm's callback that a request has completed. A BAST (blocking AST) is its callback that asks the holder
+/// of a lock to give it up.
+/// </remarks>
 internal sealed unsafe class DlmLockspace : IDisposable
 {
     private readonly Dictionary<uint, DlmLock> _locks = [];
@@ -44,6 +48,7 @@ internal sealed unsafe class DlmLockspace : IDisposable
 
     public AstQueue Asts { get; }
 
+    /// <summary>Terminates the process if it keeps a lost lock beyond a grace period.</summary>
     public LostLockGuard Guard { get; }
 
     /// <summary>Requests a new lock or a conversion, and waits for the result if the request is synchronous.</summary>
@@ -137,6 +142,7 @@ internal sealed unsafe class DlmLockspace : IDisposable
         throw Client.Failure ?? new ErrnoException(id == 0 ? Errno.EINVAL : Errno.ENOENT, $"there is no lock {id}");
     }
 
+    /// <summary>Runs callbacks until the request completes. Throws unless its status is zero or as given.</summary>
     private void WaitFor(DlmCompletion completion, int successStatus)
     {
         Asts.RunUntil(() => completion.Status is not null);

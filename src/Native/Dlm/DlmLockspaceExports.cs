@@ -84,6 +84,7 @@ internal static unsafe class DlmLockspaceExports
 
     /// <summary>Opens a lockspace and returns its new handle. On failure, sets errno and returns NULL.</summary>
     private static nint OpenHandle(byte* name, Func<NodeLockspace, Task> open) =>
+        // Posix.Call returns -1 on failure, which Math.Max turns into NULL.
         Math.Max(0, Posix.Call(() => Handles.Add(new DlmLockspace(ReadLockspaceName(name), open))));
 
     private static Task CreateAsync(NodeLockspace node, uint mode, uint flags) => (flags & ~Exclusive) switch

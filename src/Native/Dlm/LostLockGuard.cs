@@ -22,10 +22,10 @@ internal sealed class LostLockGuard(LockspaceClient client, TimeSpan grace) : ID
     // EX_UNAVAILABLE of sysexits.h, and the file descriptor of standard error.
     private const int ExitUnavailable = 69, StandardError = 2;
 
-    // The locks that the client has been told it holds in a mode above NL.
+    // The locks that the client believes it holds, except those in the null mode (NL), which protect nothing.
     private readonly HashSet<uint> _heldLockIds = [];
 
-    // Cancelled when the guard stops, which ends the leave watch and so lets a leaving node continue.
+    // Cancelled when the guard stops. That ends FollowLeaveAsync, which lets a leaving node continue.
     private readonly CancellationTokenSource _stopped = new();
     private Timer? _graceTimer;
 
@@ -62,13 +62,14 @@ internal sealed class LostLockGuard(LockspaceClient client, TimeSpan grace) : ID
     }
 
     /// <summary>
-    /// Fails the locks when the node begins to leave. A leaving node frees its locks without delay, so they must fail
-    /// one step earlier, while it still waits for its clients. The task completes once the node has registered this
-    /// client.
+    /// Watches for this node's leave from the cluster, and fails the client's locks at the start of the leave. The node
+    /// still waits for its clients then, whereas later it frees their locks without a grace period. The returned task
+    /// completes once the node has registered this client, or once the watch has ended.
     /// </summary>
     public Task WatchLeaveAsync(Cluster cluster)
     {
-        // Do not watch in a resource's process. It needs its locks until its stop action, which runs after that step.
+        // Do not watch in the process of a cluster resource. Such a process needs its locks until the leaving node
+        // stops the resource, which comes after the start of the leave.
         if (Environment.GetEnvironmentVariable("OCF_RESOURCE_INSTANCE") is not null) return Task.CompletedTask;
         var registered = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         return Task.WhenAny(registered.Task, FollowLeaveAsync(cluster, registered)).Unwrap();

@@ -6,11 +6,14 @@ namespace Ocf.Native;
 /// <summary>
 /// Manages a lockspace's existence on this node, independently of any handle. In libdlm a lockspace stays on a node
 /// from its creation to its release, even if nobody has it open. To emulate that, each node holds one orphan lock in
-/// it, called the anchor.
+/// it, called the anchor. An orphan lock is one that has outlived the process that acquired it.
 /// </summary>
 internal sealed class NodeLockspace(Cluster cluster, LockspaceClient client)
 {
     private const string AnchorProgram = "libdlm";
+
+    /// <summary>The node id that stands for this node.</summary>
+    private const int LocalNodeId = 0;
 
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
 
@@ -31,13 +34,14 @@ internal sealed class NodeLockspace(Cluster cluster, LockspaceClient client)
             throw new ErrnoException(Errno.EPERM, fault.Message);
         }
 
+        // The default lockspace, whose name is empty, always exists and has no anchor.
         var isNew = client.Name != "" && await TryCreateAnchorAsync().ConfigureAwait(false);
         if (isExclusive && !isNew) throw new ErrnoException(Errno.EEXIST, "the lockspace exists on this node");
     }
 
     public async Task ThrowIfInUseAsync()
     {
-        var localNode = await GetNodeNameAsync(0).ConfigureAwait(false);
+        var localNode = await GetNodeNameAsync(LocalNodeId).ConfigureAwait(false);
         var locks = await ListLocksAsync(localNode).ConfigureAwait(false);
         if (locks.Any())
             throw new ErrnoException(Errno.EBUSY, "the lockspace has locks on this node");
@@ -48,7 +52,7 @@ internal sealed class NodeLockspace(Cluster cluster, LockspaceClient client)
     {
         // Skip the default lockspace, whose orphans may belong to clients that do not use libdlm.
         if (client.Name == "") return;
-        var localNode = await GetNodeNameAsync(0).ConfigureAwait(false);
+        var localNode = await GetNodeNameAsync(LocalNodeId).ConfigureAwait(false);
         await PurgeAsync(localNode, program: "").ConfigureAwait(false);
     }
 
@@ -59,6 +63,7 @@ internal sealed class NodeLockspace(Cluster cluster, LockspaceClient client)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(processId);
         var node = await GetNodeNameAsync(nodeId).ConfigureAwait(false);
+        // A lock's program name ends with the label of its process. The empty label matches every program.
         var processLabel = processId == 0 ? "" : LockspaceClient.FormatProcessLabel(processId);
         var purgedPrograms = new HashSet<string>();
         // Repeat until nothing new is found, because a listing shows only the first locks of each name.
@@ -81,7 +86,7 @@ internal sealed class NodeLockspace(Cluster cluster, LockspaceClient client)
     private async Task<bool> TryCreateAnchorAsync()
     {
         // The name is longer than any that a libdlm client can use, so it cannot collide.
-        var name = await GetNodeNameAsync(0).ConfigureAwait(false)
+        var name = await GetNodeNameAsync(LocalNodeId).ConfigureAwait(false)
             + " keeps this lockspace of libdlm until a call of dlm_release_lockspace";
         var request = new TakeLock(
             name, LockMode.Exclusive, TimeSpan.Zero, AnchorProgram, Owner: "", (uint)LockFlags.Persistent,
@@ -114,7 +119,7 @@ internal sealed class NodeLockspace(Cluster cluster, LockspaceClient client)
     /// <summary>Returns a node's name. Its id is its number plus one, and the id zero means this node.</summary>
     private async Task<string> GetNodeNameAsync(int nodeId)
     {
-        if (nodeId == 0) return (await cluster.GetMembershipAsync().ConfigureAwait(false)).Node;
+        if (nodeId == LocalNodeId) return (await cluster.GetMembershipAsync().ConfigureAwait(false)).Node;
         var status = await cluster.GetStatusAsync().ConfigureAwait(false);
         return status.Nodes.FirstOrDefault(each => each.Number + 1 == nodeId).Name
             ?? throw new ErrnoException(Errno.EINVAL, $"no node has the id {nodeId}");

@@ -16,10 +16,14 @@ internal static class ConnectionKeepAlive
     public const ulong WatchCall = 1;
 
     /// <summary>
-    /// Returns the two requests that make a client count as <see cref="Hosting.ProgramCalls.IsHolding"/>, which
-    /// protects it from eviction. The first is a call that stays open. The second needs the right to use the cluster,
-    /// but changes nothing. The node refuses the second to a read-only user, who can still use the connection.
+    /// Returns two requests that protect a client from eviction. A node does not evict a client that has an open call
+    /// and has made a request that needs the right to use the cluster (<see cref="Hosting.ProgramCalls.IsHolding"/>).
     /// </summary>
+    /// <remarks>
+    /// The first request is a watch, so its call stays open. The second, <see cref="FinishLeaveStep"/>, was chosen only
+    /// because it needs that right; with these arguments it changes nothing. The node refuses the second request to a
+    /// read-only user, who can still use the connection.
+    /// </remarks>
     /// <param name="watch">The call that stays open; by default one that rarely gets an answer.</param>
     public static ClientRequest[] CreateRequests(ClientRequest? watch = null) =>
         [watch ?? new WatchRouters(), new FinishLeaveStep(Watch: 0, Number: 0, Veto: "")];
@@ -29,6 +33,7 @@ internal static class ConnectionKeepAlive
     {
         var call = WatchCall;
         foreach (var request in CreateRequests(new WatchMembership()))
+            // The watch gets the number WatchCall, and the second request gets the next number.
             await connection.SendAsync(request, cancellation, call++);
     }
 }

@@ -33,7 +33,8 @@ internal sealed class AsyncLock(LockspaceClient lockspace, string name, string o
     // Cancels the pending operation when its wait limit expires. Null if it has no limit.
     private Timer? _timer;
 
-    // The number of the call that acquired the lock. Later requests identify the lock by it.
+    // The id of the request that acquired the lock. Later requests identify the lock by this id. A "call" is a request
+    // together with its responses, and the acquiring call stays open for as long as the lock is held.
     private ulong _acquireCall;
     private bool _isPersistent;
 
@@ -41,7 +42,10 @@ internal sealed class AsyncLock(LockspaceClient lockspace, string name, string o
 
     public string Owner => owner;
 
-    /// <summary>The mode, token and value after the last operation; null unless the lock is granted.</summary>
+    /// <summary>
+    /// The node's latest grant, with the mode, the fencing token and the value (a small block of data that the holders
+    /// share). Null unless the lock is granted.
+    /// </summary>
     public LockTold? Grant { get; private set; }
 
     public bool IsPending => _pending is not null;
@@ -50,8 +54,8 @@ internal sealed class AsyncLock(LockspaceClient lockspace, string name, string o
     public bool IsEnding { get; private set; }
 
     /// <summary>
-    /// Whether the granted mode is at least as strong as this one, so that a conversion waits for no other client. The
-    /// modes are ordered by strength, except that PR does not include CW.
+    /// Whether the granted mode is at least as strong as <paramref name="mode"/>, so that a conversion to that mode
+    /// waits for no other client. The modes are ordered by strength, except that PR does not include CW.
     /// </summary>
     public bool IsAtLeastAsStrongAs(LockMode mode)
     {
@@ -67,7 +71,7 @@ internal sealed class AsyncLock(LockspaceClient lockspace, string name, string o
     public bool MayWriteValue(LockMode targetMode) =>
         Grant is { Mode: >= LockMode.ProtectedWrite } && IsAtLeastAsStrongAs(targetMode);
 
-    /// <summary>Whether the lock is held in a mode that excludes this one, and is not being released.</summary>
+    /// <summary>Whether the lock is held in a mode that excludes the requested mode, and is not being released.</summary>
     public bool Blocks(LockMode requestedMode) => !IsEnding && Grant is { } grant && !grant.Mode.Allows(requestedMode);
 
     public void Acquire(LockOperation operation)
@@ -89,7 +93,8 @@ internal sealed class AsyncLock(LockspaceClient lockspace, string name, string o
         BeginOperation(operation);
         if (becomesPersistent)
         {
-            // Acquire a second, persistent lock first. OnReplacementResponse continues the conversion.
+            // Persistence is fixed at acquisition, so acquire a second, persistent NL lock to replace the current one.
+            // OnReplacementResponse then continues the conversion.
             SendAcquire(
                 LockMode.Null, operation.NodeTimeout, LockFlags.Persistent | LockFlags.NoOrder,
                 response => OnReplacementResponse(operation, response));
@@ -122,7 +127,8 @@ internal sealed class AsyncLock(LockspaceClient lockspace, string name, string o
     public void Cancel(Errno reason)
     {
         if (_pending is null || _cancellationError is not null || IsEnding) return;
-        // Never cancel a down-conversion, because a recovery could carry it out and still report it as cancelled.
+        // Never cancel a conversion to a mode that is no stronger. If the cluster recovered its locks just then, it
+        // could carry the conversion out and still report it as cancelled.
         if (IsAtLeastAsStrongAs(_pending.Mode)) return;
         _cancellationError =
             CreateError(reason, reason == Errno.ETIMEDOUT ? "not granted in time" : "the request was cancelled");
@@ -237,8 +243,8 @@ internal sealed class AsyncLock(LockspaceClient lockspace, string name, string o
         {
             // Report why this class asked for the cancellation, such as a timeout.
             Errno.ECANCELED => _cancellationError ?? fault,
-            // EAGAIN says that the request was not queued. If it was allowed to wait, the node does that only while it
-            // revokes its locks, so treat it as a lost lock.
+            // EAGAIN means that the node refused to queue the request. The node refuses a request that may wait only
+            // while the node is revoking its locks, so report the lock as lost.
             Errno.EAGAIN when operation.MaxWait != TimeSpan.Zero => new(Errno.ENOLCK, fault.Message),
             _ => fault,
         };

@@ -5,8 +5,9 @@ using Ocf.Kernel;
 namespace Ocf.Native;
 
 /// <summary>
-/// The connection of one lockspace handle. Unlike <see cref="LockConnection"/>, it numbers and queues a request without
-/// waiting, so that a C call and the answers to it can update a lock under the same monitor.
+/// The connection to the node that one lockspace handle of the C API uses. Unlike <see cref="LockConnection"/>, it
+/// numbers and queues a request without waiting. A C call can therefore send while it holds the monitor of
+/// <paramref name="gate"/>. The answers are handled under that monitor too, so both can safely update a lock's state.
 /// </summary>
 internal sealed class LockChannel(Connection connection, object gate) : IDisposable
 {

@@ -3,7 +3,10 @@ using Ocf.Locks;
 
 namespace Ocf.Native;
 
-/// <summary>A request for a new lock, a conversion or a release. It completes once, under the monitor.</summary>
+/// <summary>
+/// A request of the native lock library for a new lock, a conversion or a release. It completes once, while the caller
+/// holds the lockspace's <c>Gate</c> lock.
+/// </summary>
 /// <param name="onCompleted">Is called with the error, or with null on success.</param>
 internal sealed class LockOperation(Action<ErrnoException?> onCompleted)
 {

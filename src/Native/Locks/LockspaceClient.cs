@@ -31,25 +31,28 @@ internal sealed class LockspaceClient : IDisposable
         _ = ListenAsync();
     }
 
-    /// <summary>Raised once under the monitor, after all pending requests have failed.</summary>
+    /// <summary>Raised once, with <see cref="Gate"/> locked, after all pending requests have failed.</summary>
     public event Action<ErrnoException>? Failed;
 
     /// <summary>
-    /// This client's label on its locks. The executable's name is truncated so that the process id, by which orphans
-    /// are purged, always fits.
+    /// This client's label on its locks, such as <c>myapp (process 42)</c>. The executable's name is truncated so that
+    /// the process id always fits, because a purge finds the orphaned locks of a dead process by that id.
     /// </summary>
     public static string ClientLabel { get; } =
         $"{string.Concat((Path.GetFileName(Environment.ProcessPath) ?? "").Take(15))} "
         + FormatProcessLabel(Environment.ProcessId);
 
-    /// <summary>The monitor of this handle and its locks. No callback of the program runs under it.</summary>
+    /// <summary>Guards this handle and its locks. No callback of the client program runs while it is locked.</summary>
     public object Gate { get; } = new();
 
     public LockChannel Channel { get; }
 
     public string Name { get; }
 
-    /// <summary>The number of the call that opened the lockspace; zero for the default lockspace.</summary>
+    /// <summary>
+    /// The call number of the request that opened the lockspace. The lockspace stays open as long as that call does.
+    /// Zero for the default lockspace.
+    /// </summary>
     public ulong OpenCall { get; private set; }
 
     /// <summary>The error that failed this handle, or null while it works.</summary>
@@ -140,8 +143,8 @@ internal sealed class LockspaceClient : IDisposable
         {
             AbandonLocks();
             Channel.Abandon(OpenCall);
-            // This request releases nothing more. Its answer confirms that the lock masters have seen the locks
-            // abandoned, so the client's next attempt finds them free.
+            // Everything is abandoned already, so this request only serves as a barrier. Its answer confirms that the
+            // nodes that grant the locks have seen them abandoned, so the client's next attempt finds them free.
             confirmed = RequestAsync(new ReleaseLock(OpenCall, ReleaseScope.Alone));
         }
 
@@ -155,6 +158,7 @@ internal sealed class LockspaceClient : IDisposable
     /// </summary>
     private async Task<ErrnoException?> OpenAsync(LockspaceRules? rules, bool asAdministrator)
     {
+        // The default lockspace needs no opening.
         if (Name == "") return null;
         TextLimit.Check(Name, LockLimits.Space, "the name of a lockspace");
         var response = await RequestAsync(new OpenLockspace(Name, rules, IsNew: false, asAdministrator, ClientLabel))

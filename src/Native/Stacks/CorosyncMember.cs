@@ -53,6 +53,8 @@ internal sealed class CorosyncMember(string name, IGroupListener listener) : Cor
         CpgFinalize(Handle);
     }
 
+    // Corosync's two callbacks. They must be static, so they find their instance through Current: the connection that
+    // owns the calling thread.
     [UnmanagedCallersOnly]
     private static unsafe void OnMessage(ulong handle, void* group, uint node, int pid, byte* content, nint length) =>
         (Current as CorosyncMember)?.Deliver(new(node, pid, Reason: 0), new Span<byte>(content, (int)length).ToArray());
@@ -80,7 +82,7 @@ internal sealed class CorosyncMember(string name, IGroupListener listener) : Cor
     private GroupPeer ToPeer(Address address)
     {
         var isSelf = address.Node == _localNodeId && address.Pid == Environment.ProcessId;
-        return new(address.Node, address.Pid, Instance: 0, isSelf ? 1 : 0);
+        return new(address.Node, address.Pid, Instance: 0, IsSelf: isSelf ? 1 : 0);
     }
 
     private int Join()

@@ -9,6 +9,11 @@ namespace Ocf.Native;
 /// Streams the views that Corosync's quorum service reports, for <see cref="CorosyncStack"/>. That service knows no
 /// node names, so each node's name is its id.
 /// </summary>
+/// <remarks>
+/// A ring is Corosync's name for one membership, and its id becomes the id of the view. Corosync calls
+/// <see cref="OnNodes"/> with the nodes that have left, and <see cref="OnQuorum"/> with each ring and its quorum state.
+/// The callbacks are static, and find their reader through <c>Current</c>.
+/// </remarks>
 internal sealed class CorosyncViewReader : CorosyncConnection
 {
     /// <summary><c>QUORUM_MODEL_V1</c>, which adds the callback for the node list.</summary>
@@ -34,6 +39,7 @@ internal sealed class CorosyncViewReader : CorosyncConnection
         {
             await source.RetryAsync(source.StartTracking, cancellation);
             await foreach (var view in source._views.Reader.ReadAllAsync(cancellation)) yield return view;
+            // The channel closes when the connection ends. Awaiting Ended then throws the reason for that end.
             await source.Ended.WaitAsync(cancellation);
         }
         finally

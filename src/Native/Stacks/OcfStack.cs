@@ -5,7 +5,9 @@ using Ocf.Nodes;
 
 namespace Ocf.Native;
 
-/// <summary>Provides membership and process groups from an Ocf node.</summary>
+/// <summary>
+/// Provides membership and process groups from an Ocf node to the native library for C clients, in Corosync's terms.
+/// </summary>
 internal sealed class OcfStack(Cluster cluster) : IClusterStack
 {
     /// <summary>
@@ -41,6 +43,7 @@ internal sealed class OcfStack(Cluster cluster) : IClusterStack
     public IAsyncEnumerable<bool> WatchQuorumAsync(CancellationToken cancellation) =>
         ReadMembershipAsync(cancellation).Select(view => view.IsQuorate);
 
+    /// <summary>Joins the group, and passes its membership changes and messages to the listener.</summary>
     public async Task RunMemberAsync(
         string name, bool isPrimaryOnly, IGroupListener listener, CancellationToken cancellation)
     {
@@ -64,8 +67,8 @@ internal sealed class OcfStack(Cluster cluster) : IClusterStack
             var hasMembershipChanged = change.Joined.Count + change.Gone.Count > 0;
             if (!hasMembershipChanged) continue;
 
-            // The first events list the members that were there before this client as joined, and also under Met. Leave
-            // them out of the joined members, as Corosync does.
+            // This client's first events report the existing members as joined, and also list them in Met. Corosync
+            // reports only real joins, so leave the existing members out.
             var joined = isMember ? change.Joined : change.Joined.Except(change.Met);
             isMember |= change.Joined.Contains(group.Own);
             if (!isMember) continue;

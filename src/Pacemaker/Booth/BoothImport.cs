@@ -9,7 +9,9 @@ namespace Ocf.Pacemaker;
 /// <summary>Adds the tickets of a Booth configuration to an imported cluster, as arbitrated tickets.</summary>
 /// <remarks>
 /// Booth is Pacemaker's ticket manager. Its members are sites, which are clusters that can hold a ticket, and
-/// arbitrators, which only vote. Whatever cannot be imported as it is gets a remark, whose impact (such as
+/// arbitrators, which only vote. In Ocf only arbiters vote, so both kinds of member become arbiters. A ticket has three
+/// times: its lease lasts for <c>expire</c> and is renewed every <c>renewal-freq</c>, and after it has expired, another
+/// site waits for <c>acquire-after</c>. Whatever cannot be imported as it is gets a remark, whose impact (such as
 /// <c>Quorum</c>, <c>Setup</c> or <c>Cosmetic</c>) says what it affects.
 /// </remarks>
 internal sealed class BoothImport(string path, BoothFile file, ClusterConfiguration cluster)
@@ -129,6 +131,7 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
                 .Select(each => HasUnsupportedLossPolicy(each) ? each with { LossPolicy = "stop" } : each)],
         };
         var oneSecond = TimeSpan.FromSeconds(1);
+        // Allow twice the time that it takes to notice a lost coordinator (token) and to agree on a view (consensus).
         var coordinatorChangeTime = 2 * (updatedCluster.Timing.Token + updatedCluster.Timing.Consensus);
         // 'expire' is read twice. The default of 'renewal-freq' is half of 'expire' as written, so the first reading
         // applies no minimum. The second applies the minimum, which depends on 'renewal-freq'.
@@ -168,8 +171,8 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
         string reason)
     {
         var setting = options.FindLast(each => each.Key == key);
-        // An invalid time becomes the largest possible one, so that the next check rejects it too.
-        var time = setting is null ? defaultValue : CibValue.ParseDuration(setting.Value) ?? TimeSpan.MaxValue;
+        // An invalid time becomes the largest possible one, so that the check below rejects it too.
+        var time = setting is null ? defaultValue : (CibValue.ParseDuration(setting.Value) ?? TimeSpan.MaxValue);
         if (time > ArbitratedTicket.MaxDuration)
         {
             AddRemark(setting, Quorum, $"{key} is left out: it must be a time of at most a day");
@@ -191,6 +194,7 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
         // The bindings are the resources that depend on this ticket.
         var bindings = TicketBinding.ListAll(_cluster with { ArbitratedTickets = [ticket] });
         if (bindings.Any(each => each.Resource.AllowsMigration)) return "first remove allow-migrate from its resources";
+        // This returns what is wrong with the name, or null if it is valid.
         return Names.Check(ticket.Id, "ticket's name");
     }
 
@@ -198,6 +202,7 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
     {
         var (impact, reason) = setting.Key switch
         {
+            // A line that could not be parsed has an empty key.
             "" => (Quorum, "it is no setting"),
             "authfile" or "enable-authfile" or "maxtimeskew" => (Cosmetic, "arbiters use TLS"),
             "transport" or "port" or "timeout" or "retries" => (Cosmetic, "it tunes Booth's own protocol"),

@@ -82,6 +82,7 @@ public static class ClusterDoctor
         [
             .. from check in Checks
                from finding in check.FindInModel(model).Select(locator.Locate).Concat(check.FindInFiles(files))
+               // A finding without a file name is in the CIB.
                let file = finding.File == "" ? cib.Name : finding.File
                orderby file != cib.Name, finding.Line, finding.Column
                select finding with { File = file, Kind = check.Kind },

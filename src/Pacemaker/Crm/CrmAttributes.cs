@@ -16,8 +16,8 @@ internal static class CrmAttributes
     ];
 
     /// <summary>
-    /// Parses a description, or a list that begins with one of the keywords, into the parent. Returns false if neither
-    /// comes next.
+    /// Parses either <c>description=TEXT</c>, or a list that begins with one of the keywords, such as
+    /// <c>params ip=10.0.0.1</c>. Adds the result to the parent element. Returns false if neither comes next.
     /// </summary>
     public static bool TryParseList(this CibStatement words, XElement parent, params string[] keywords)
     {

@@ -5,15 +5,20 @@ namespace Ocf.Pacemaker;
 
 /// <summary>Parses the crm shell's constraint statements, including their resource sets, into CIB elements.</summary>
 /// <remarks>
-/// A statement is consumed word by word. Each <c>Take…</c> method consumes the next word if it fits. Otherwise it
-/// returns null or, if it was given a description of what is expected, throws. A "label" is a word that ends in a
-/// colon, and a "pair" has the form <c>NAME=VALUE</c>.
+/// A statement is consumed word by word. Each <c>Take…</c> method of <see cref="CibStatement"/> consumes the next word
+/// if it fits. Otherwise it returns null or, if it was given a description of what is expected, throws. A "label" is a
+/// word that ends in a colon, and a "pair" has the form <c>NAME=VALUE</c>.
+/// <para>
+/// For example, <c>order o Mandatory: a b</c> becomes an <c>rsc_order</c> with the attributes <c>first="a"</c> and
+/// <c>then="b"</c>. With <c>a (b c)</c> instead, the element gets two <c>resource_set</c> children: one for a, and an
+/// unordered one for b and c.
+/// </para>
 /// </remarks>
 internal static partial class CrmConstraints
 {
     /// <summary>
     /// The word that makes the crm shell treat just two resources as a set. This matters in a colocation, because
-    /// <c>a b</c> means that a follows b if it is a plain pair, but that b follows a if it is a set.
+    /// <c>a b</c> means that a follows b if there is no set, but that b follows a if the two form a set.
     /// </summary>
     private const string SetMark = "_rsc_set_";
 
@@ -35,6 +40,7 @@ internal static partial class CrmConstraints
         }
         else if (words.TakeIf(word => word.Text is ['/', _, .., '/']) is { } pattern)
         {
+            // The word is a /pattern/. Strip its slashes.
             location.SetAttributeValue("rsc-pattern", pattern.Text[1..^1]);
         }
         else
@@ -63,7 +69,8 @@ internal static partial class CrmConstraints
         var order = words.BeginElement("rsc_order");
         if (words.TakeLabel() is { } label)
         {
-            // The label is a kind or a score. A score that is equivalent to a kind is written as that kind.
+            // The label is a kind, such as "Mandatory:", or a score. ParseScore returns null if it is not a score. The
+            // scores INFINITY and 0 are written as the equivalent kinds, and any other score has no kind.
             var score = CrmRules.ParseScore(label);
             var kind = score switch
             {
@@ -130,7 +137,8 @@ internal static partial class CrmConstraints
                 continue;
             }
 
-            // A word such as "(a" yields several tokens. Each counts as unquoted, and keeps its own column.
+            // A word such as "(a" yields several tokens. Each keeps its own column for error messages, and
+            // int.MaxValue marks its whole text as unquoted.
             resourceWords.AddRange(ResourceTokenPattern().Matches(word.Text).Select(part =>
                 new CibWord(part.Value, word.Line, word.Column + part.Index, UnquotedLength: int.MaxValue)));
         }
@@ -202,6 +210,9 @@ internal static partial class CrmConstraints
     /// Splits a word such as <c>(a</c> into brackets and names, because a bracket needs no blank around it. The set
     /// options <c>sequential=…</c> and <c>require-all=…</c> stay in one token.
     /// </summary>
+    /// <remarks>
+    /// The alternatives match: a bracket; a name, with <c>=VALUE</c> only if it is a set option; any other <c>=</c>.
+    /// </remarks>
     [GeneratedRegex(@"[()\[\]]|[^()\[\]=]+((?<=^(sequential|require-all))=\w*)?|=")]
     private static partial Regex ResourceTokenPattern();
 }

@@ -142,6 +142,8 @@ internal static class CrmLinker
                     ?? throw word.Fault(
                         $"the text does not define '{id}'; use the output of 'cibadmin --query' instead");
             if (GetId(target) == "") target.SetAttributeValue("id", $"{id}-{target.Name}");
+
+            // Point the reference at the target's real id.
             reference.Value = GetId(target);
             var isPairWithOwnName = element.Name == "nvpair" && element.Attribute("name") is not null;
             if (!isPairWithOwnName) continue;

@@ -10,6 +10,7 @@ internal sealed class CrmParser
 
     private readonly XElement _configuration = CibText.NewConfiguration();
 
+    // The elements of _configuration that have an id, by their section and id.
     private readonly Dictionary<(string Section, string Id), XElement> _elementsById = [];
 
     public XElement Configuration => _configuration;
@@ -147,6 +148,7 @@ internal sealed class CrmParser
         var section = _configuration.Element(sectionName);
         if (section is null)
         {
+            // The new XML element remembers the source word, for error messages.
             section = word.Element(sectionName);
             _configuration.Add(section);
         }

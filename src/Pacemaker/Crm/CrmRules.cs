@@ -37,6 +37,7 @@ internal static class CrmRules
     {
         while (words.TakeKeyword("rule") is { } keyword)
         {
+            // Element creates an XML element for the word, and ParseOptions copies these options onto it, if present.
             var rule = words.ParseOptions(keyword.Element("rule"), "$id", "$id-ref", "$role", "role");
             parent.Add(rule);
             // A reference to another rule has no score or expressions of its own.
@@ -73,9 +74,10 @@ internal static class CrmRules
             ?? throw words.Expected("lt, gt, lte, gte, eq or ne");
         var value = words.Take("a value").Text;
 
-        // A value of the form param{NAME} or meta{NAME} refers to a parameter or meta-attribute of the resource.
+        // A value of the form param{NAME} or meta{NAME} refers to a parameter or meta-attribute of the resource. The
+        // source is then "param" or "meta", and the operand is NAME.
         var valueSource = value.Split('{') is [("param" or "meta") and var prefix, [.., '}']] ? prefix : null;
-        var operand = valueSource is null ? value : value[(valueSource.Length + 1)..^1]; // The NAME between the braces.
+        var operand = valueSource is null ? value : value[(valueSource.Length + 1)..^1];
 
         // The comparison is [OPERATOR] or [TYPE, OPERATOR].
         var valueType = comparison is [var type, _] ? type : null;
@@ -110,6 +112,8 @@ internal static class CrmRules
         var datePartsElement = kind.Element(operation == "in_range" ? "duration" : operation);
         while (words.TakePair([.. DateParts, "start", "end"]) is { } pair)
             pair.SetOn(pair.Name is "start" or "end" ? date : datePartsElement);
+
+        // The expression always has the attribute "operation".
         var lacksStartAndEnd = date.Attributes().Count() == 1;
         if (datePartsElement.HasAttributes) date.Add(datePartsElement);
         else if (lacksStartAndEnd) throw words.Expected("a date, such as start=2030-01-01 or hours=9-16");

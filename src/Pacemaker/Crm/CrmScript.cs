@@ -41,9 +41,11 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
         var isSession = CrmSession.Recognizes(text);
         // Take the commands of a session out of the text. What remains is read as shell commands and prose.
         if (isSession) (_sessionCommands, text) = CrmSession.Split(text);
+        // The script reader gets the programs to look for, a test for text that has crm statements, and two callbacks.
         var script = new ShellScript(
             ["crm", "cibadmin"], words => ContainsCrmCall(words) || CrmText.Recognizes(words), ApplyShellCommand,
             AddRemark);
+        // With isGuide, '#' counts as the prompt before a command, and not as the start of a comment.
         script.Read(text, isGuide: isSession);
         ApplySessionCommandsBefore(int.MaxValue);
         HasSkippedCommands |= script.HasSkippedCommands;
@@ -125,8 +127,11 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
     /// </summary>
     private static CibWord? FindStatementText(List<CibWord> words, bool isAtConfigureLevel, CibWord? hereDocument)
     {
+        // A call reads its standard input if it has no arguments, or if it is "load update -" or "load replace -".
         var readsStandardInput = words is [] or [{ Text: "load" }, { Text: "update" or "replace" }, { Text: "-" }];
         if (readsStandardInput) return hereDocument;
+
+        // As in: crm configure "primitive vip IPaddr2 ..."
         return isAtConfigureLevel && words is [var whole] && whole.Text.Contains(' ') ? whole : null;
     }
 
@@ -171,7 +176,8 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
     }
 
     /// <summary>
-    /// Matches a call of crm with a statement or with redirected input, or a primitive typed at a crm prompt.
+    /// Matches any of these uses of crm: <c>crm configure STATEMENT</c> (except show, save, edit and verify), crm with
+    /// a here-document, a pipe into crm, and a primitive typed at the prompt <c>crm(live)configure#</c>.
     /// </summary>
     [GeneratedRegex(
         """
@@ -185,8 +191,9 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
     private static partial Regex ConfigurePattern();
 
     /// <summary>
-    /// Matches the signs of a shell script: a variable, a here-document, a shell keyword, another common program, or a
-    /// use of crm other than configuring.
+    /// Matches the signs of a shell script. The pattern's first line matches a shebang, a here-document, and the use or
+    /// assignment of a variable. The second matches a shell keyword or another common program, and the third a use of
+    /// crm other than configuring.
     /// </summary>
     [GeneratedRegex(
         """
@@ -197,7 +204,10 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
         RegexOptions.IgnorePatternWhitespace | RegexOptions.Multiline)]
     private static partial Regex ShellSyntaxPattern();
 
-    /// <summary>Commands that show something, move between levels, or leave the configuration as it is.</summary>
+    /// <summary>
+    /// Matches the first two words of a command that leaves the configuration as it is, such as <c>show</c> or
+    /// <c>resource cleanup</c>. The last alternative is the name of a level alone, which only enters that level.
+    /// </summary>
     [GeneratedRegex(
         """
         ^( (show|status|verify|commit|save|help|ra|history|report|end|up|cd|quit|exit|bye|options|cib)\x20

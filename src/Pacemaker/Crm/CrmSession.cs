@@ -32,14 +32,15 @@ internal static partial class CrmSession
         {
             var line = lines[lineIndex].Trim();
             var prompt = CrmPromptPattern().Match(line);
-            // Prose can also begin with a word such as 'group', so output is accepted only directly after a command.
+            // A configuration statement without a prompt is the output of a command such as 'show'. Prose can also
+            // begin with a keyword such as 'group', so a line counts as output only if it does not follow prose.
             var isOutput = !followsProse && CrmText.IsStatement(line);
             if (prompt.Success || isOutput)
             {
                 var end = FindLastLine(lines, lineIndex) + 1;
                 var level = isOutput ? "configure" : prompt.Groups["level"].Value;
-                foreach (var words in new CrmLexer(string.Join('\n', lines[lineIndex..end]), lineIndex + 1)
-                    .ReadStatements())
+                var lexer = new CrmLexer(string.Join('\n', lines[lineIndex..end]), lineIndex + 1);
+                foreach (var words in lexer.ReadStatements())
                     commands.Enqueue(new(level, [words.Keyword, .. words.TakeAll(_ => true)], isOutput));
                 Array.Fill(lines, "$", lineIndex, end - lineIndex);
                 lineIndex = end - 1;
@@ -47,6 +48,8 @@ internal static partial class CrmSession
             }
             else if (ShellCommandPattern().IsMatch(line))
             {
+                // Leave a shell command in the remainder. Skip its continuation lines and its here-document, so that
+                // they are mistaken neither for crm output nor for prose.
                 while (lineIndex + 1 < lines.Length && EndsWithBackslash(lines[lineIndex])) lineIndex++;
                 lineIndex = ShellLexer.FindLastLineOfDocument(lines, lineIndex);
                 followsProse = false;

@@ -3,8 +3,8 @@ using System.Xml.Linq;
 namespace Ocf.Pacemaker;
 
 /// <summary>
-/// Parses the crm shell's statements for nodes, options, fencing levels, tags, alerts and access rights into CIB
-/// elements, for <see cref="CrmParser"/>.
+/// Parses the crm shell's statements for nodes, options, fencing levels, tags, alerts and access rights into elements
+/// of Pacemaker's XML configuration (the CIB), for <see cref="CrmParser"/>.
 /// </summary>
 /// <remarks>
 /// A statement is consumed word by word. Each <c>Take…</c> method consumes the next word if it fits. Otherwise it
@@ -40,6 +40,7 @@ internal static class CrmSettings
         var set = words.ParseSetContent(words.Keyword.Element(kind, ("id", id?.Name)));
         // A lone word without a colon is more likely a pair that lacks its value than the id of an empty set.
         if (id is { IsLabel: false } && !set.HasElements) throw words.Expected("NAME=VALUE");
+        // A set without an id gets the default one, unless a rule makes the set conditional.
         var hasId = (set.Attribute("id") ?? set.Attribute("id-ref")) is not null;
         if (!hasId && set.Element("rule") is null) set.SetAttributeValue("id", defaultId);
         return set;

@@ -65,6 +65,7 @@ internal static partial class CrmText
 
     private static List<CibWord> FindPrimitivesWithoutMonitor(XElement configuration) =>
     [
+        // Fence devices are skipped. So is a primitive with a template, which may inherit a monitor from it.
         .. from primitive in configuration.Descendants("primitive")
            where primitive.AttributeText("class") != "stonith" && primitive.AttributeText("template") == ""
                && !primitive.Descendants("op").Any(each => each.AttributeText("name") == "monitor")
@@ -76,6 +77,7 @@ internal static partial class CrmText
 
     public static bool IsStatement(string line) => StatementStartPattern().IsMatch(line);
 
+    /// <summary>Matches the keyword of a statement, followed by an argument.</summary>
     [GeneratedRegex(
         @"^(node|primitive|rsc_template|group|clone|ms|bundle|location|colocation|order|property|rsc_defaults"
         + @"|op_defaults|fencing_topology|xml)\s+[^\s:{]")]

@@ -4,8 +4,9 @@ using Ocf.Scenarios;
 namespace Ocf.Pacemaker;
 
 /// <summary>
-/// A working copy of a cluster file's resources as CIB elements in a <see cref="PcsDraft"/>. One command from the
-/// command line runs on it, and the draft remembers the original values so that the changes can be written back.
+/// Lets a pcs-style command from the command line edit the resources of a YAML cluster file. The resources are copied
+/// into a <see cref="PcsDraft"/> as elements of a CIB (Pacemaker's XML configuration), and the command runs on those
+/// elements. This class remembers the original values, so that the caller can write the changes back to the file.
 /// </summary>
 internal sealed class FileDraft
 {
@@ -17,7 +18,11 @@ internal sealed class FileDraft
 
     private readonly YamlMapping _file;
     private readonly string[] _words;
+
+    // For each primitive or group element, the entry of the file from which it was copied.
     private readonly Dictionary<XElement, YamlMapping> _origins = [];
+
+    // For each set of meta attributes or parameters, its name-value pairs before the command ran.
     private readonly Dictionary<XElement, Dictionary<string, string>> _previousPairs = [];
 
     /// <param name="includeAllResources">
@@ -26,6 +31,7 @@ internal sealed class FileDraft
     public FileDraft(YamlMapping file, IReadOnlyList<string> words, bool includeAllResources = false)
     {
         _file = file;
+        // In the draft, the clone of the resource X has the id X-clone. Use that id for each word that names a clone.
         _words = [.. words.Select(word => ResourceTree.ResolveCloneName(file, word) is { } id ? $"{id}-clone" : word)];
         var mentionedWords = _words.ToHashSet();
         CopiedEntries =
@@ -52,7 +58,8 @@ internal sealed class FileDraft
     public YamlMapping? OriginOf(XElement resource) => _origins.GetValueOrDefault(resource);
 
     /// <summary>
-    /// Returns the name-value pairs of one kind that the command has changed. A removed pair has an empty value.
+    /// Returns the name-value pairs that the command has changed in one set of the resource: <see cref="MetaSetName"/>
+    /// or <see cref="ParameterSetName"/>. A removed pair has an empty value.
     /// </summary>
     public IEnumerable<(string Name, string Value)> GetChangedPairs(XElement resource, string kind)
     {
@@ -63,7 +70,10 @@ internal sealed class FileDraft
         return removed.Concat(current.Except(previous).Select(pair => (pair.Key, pair.Value)));
     }
 
-    /// <summary>Applies the command to the draft.</summary>
+    /// <summary>
+    /// Applies the command to the draft. <paramref name="subject"/> is the command's first word, which follows
+    /// <c>ocf</c>.
+    /// </summary>
     /// <param name="runCommand">Parses and runs the command. Returns false if it does not know the command.</param>
     /// <exception cref="CibFault">The command is wrong, or has words that the reader has not used.</exception>
     public void Apply(string subject, Func<CibStatement, PcsFlags, bool> runCommand)
@@ -81,6 +91,7 @@ internal sealed class FileDraft
     /// <summary>Converts an error of the pcs reader into the error that the user of the command sees.</summary>
     public EditFault ToEditFault(CibFault fault)
     {
+        // Missing is set only if an id names no object of the kinds that the command accepts.
         if (fault.Missing is not var (id, kinds)) return new EditFault(EditFaultKind.Misread, fault.Problem);
         return Pcs.Find(id) is { } found
             ? new EditFault(EditFaultKind.Misread, $"'{id}' is a {found.Name}; name a {kinds} here")
@@ -119,6 +130,7 @@ internal sealed class FileDraft
             AddResource(element, member, cloneOptions: null);
     }
 
+    /// <summary>Adds the mappings' scalar entries to a set of the owner, and remembers them as original.</summary>
     private void AddPairs(XElement owner, string kind, params YamlNode?[] mappings)
     {
         var set = owner.GetOrAddChild(kind);

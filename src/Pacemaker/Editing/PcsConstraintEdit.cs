@@ -6,10 +6,18 @@ using Ocf.Scenarios;
 namespace Ocf.Pacemaker;
 
 /// <summary>
-/// Applies a <c>pcs constraint</c> command to a cluster file. A command that is already a valid constraint of the file
-/// is written as it was entered. Any other, such as one with sets or rules, is translated by the reader of pcs scripts
-/// and the import.
+/// Applies a <c>pcs constraint</c> command to a cluster file.
 /// </summary>
+/// <remarks>
+/// The edit is tried in two ways. The direct edit writes the command's words to the file as they were entered, which
+/// works for simple constraints. Any other command, such as one with sets or rules, is translated:
+/// <list type="number">
+/// <item>The file's resources are copied into a "draft", which is Pacemaker's XML configuration (CIB).</item>
+/// <item>The command is applied to the draft, as pcs would apply it.</item>
+/// <item>The draft is imported like any Pacemaker configuration. The import's "remarks" list what it changed.</item>
+/// <item>The constraints of the imported cluster are added to the file.</item>
+/// </list>
+/// </remarks>
 /// <param name="Kind">The word after <c>constraint</c>, such as <c>order</c> or <c>location</c>.</param>
 /// <param name="Words">The words after the kind, such as <c>set fs vip setoptions kind=Optional</c>.</param>
 /// <param name="MayExist">Whether it is no error if the same constraint exists already.</param>
@@ -102,19 +110,23 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
             // Import once before the command has run, so that the remarks which the command causes can be told apart.
             var earlierRemarks = Import(configuration).Remarks.Select(each => each.What).ToHashSet();
             draft.Apply("constraint", (words, _) => new PcsConstraintCommands(words, draft.Pcs).Apply());
+
+            // Refuse a constraint that names an unknown resource.
             var references =
                 configuration.GetOrAddChild(ConstraintsKey).Elements().SelectMany(ClusterFiles.GetResourceReferences);
             if (references.FirstOrDefault(each => draft.Find(each.Value) is null) is { } unknown)
                 return ResourceTree.CreateUnknownResourceFault(file, unknown.Value);
+
             var imported = Import(configuration);
             foreach (var remark in imported.Remarks.Where(each => !earlierRemarks.Contains(each.What)))
-                // A remark that is more than cosmetic means that Ocf cannot express the constraint.
             {
+                // A remark that is more than cosmetic means that Ocf cannot express the constraint.
                 if (remark.Impact != ImportImpact.Cosmetic)
                     return EditFault.Misread(remark.What.Replace("is left out", "cannot be added"));
                 _notes.Add(remark.What);
             }
 
+            // pcs lets the user give a constraint an id, which the cluster file cannot store.
             var hasId = (Words is ["add", ..] && Kind == "location") || Words.Any(word => word.Split('=') is ["id", _]);
             if (hasId) _notes.Add("a constraint has no id; 'ocf constraint list' shows the words that name it");
             return AddImportedConstraints(ref file, ClusterWriter.BuildTree(imported.Cluster));
@@ -134,15 +146,18 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
     /// <param name="imported">A cluster file whose constraints are those of the command.</param>
     private EditFault? AddImportedConstraints(ref YamlMapping file, YamlMapping imported)
     {
-        // The import stores plain node scores with the resources, and not under 'constraints'.
+        // The import stores plain node scores with the resources, and not under 'constraints'. Describe the imported
+        // file without that section to get only those scores, each as the words of a constraint, and add them.
         var scores = ConstraintTree.Describe(imported.Put(ConstraintsKey, null)).ToList();
         foreach (var score in scores)
             if (ConstraintTree.Add(ref file, score.Split(' ')) is { } fault)
                 return fault;
+
         var requestedConstraints = imported.ItemsOf(ConstraintsKey).OfType<YamlMapping>().ToList();
         if (requestedConstraints is [] && scores is [])
             return EditFault.Misread("this constrains nothing; check the sets");
         if (requestedConstraints is []) return null;
+
         var existingByName = file.ItemsOf(ConstraintsKey).OfType<YamlMapping>().ToLookup(ConstraintTree.FormatName);
         // Skip the constraints that the file already has with the same settings.
         var newConstraints = requestedConstraints.FindAll(

@@ -4,9 +4,10 @@ using Ocf.Scenarios;
 namespace Ocf.Pacemaker;
 
 /// <summary>
-/// Applies a <c>pcs resource</c> command to a cluster file. The reader of pcs scripts runs the command on a draft of
-/// the resources that it names, and the differences are written back. Interactive commands and imported scripts
-/// therefore share one grammar, and the rest of the file keeps its text.
+/// Applies a <c>pcs resource</c> command to a cluster file. The resources that the command names are copied into a
+/// draft in Pacemaker's XML form. The importer of pcs scripts runs the command on that draft, and the differences are
+/// written back. Interactive commands and imported scripts therefore share one grammar, and the rest of the file keeps
+/// its text.
 /// </summary>
 /// <param name="Words">The words after <c>pcs resource</c>, such as <c>group add web vip --before fs</c>.</param>
 internal sealed record PcsResourceEdit(IReadOnlyList<string> Words) : FileEdit, IResourceCreation
@@ -20,6 +21,7 @@ internal sealed record PcsResourceEdit(IReadOnlyList<string> Words) : FileEdit, 
 
     public string? CreatedId => Words is ["create", var id, ..] ? id : null;
 
+    /// <summary>This edit without the agent's recommended timeouts; null if it has none.</summary>
     public FileEdit? WithoutAdvice => AdvisedTimeouts.Count == 0 ? null : this with { AdvisedTimeouts = [] };
 
     internal override IReadOnlyList<string> Notes => _notes;

@@ -8,8 +8,7 @@ namespace Ocf.Pacemaker;
 /// <remarks>
 /// The draft holds the resources as CIB elements, in which a clone is an element around its resource. In the file, each
 /// top-level resource or group is one entry under <c>resources</c>, and a clone is only a <c>clone</c> key of that
-/// entry. <c>Put</c> returns a mapping with a key set, or with the key removed if the value is null or empty.
-/// <c>draft.OriginOf</c> returns the entry from which an element was copied, or null if the command created it.
+/// entry.
 /// </remarks>
 /// <param name="file">The cluster file before the command.</param>
 /// <param name="draft">The draft after the command.</param>
@@ -110,6 +109,7 @@ internal sealed class ResourceWriteBack(
     /// <summary>Returns the file's entry for a primitive or group, or a new one, with the command's changes.</summary>
     private YamlMapping BuildEntry(XElement element, bool isCloned)
     {
+        // OriginOf returns the entry from which the element was copied, or null if the command created the element.
         var resource = draft.OriginOf(element) ?? CreateEntry(element);
         foreach (var (name, value) in draft.GetChangedPairs(element, FileDraft.ParameterSetName))
             resource = WithParameter(resource, name, value, isNew: draft.OriginOf(element) is null);
@@ -138,6 +138,7 @@ internal sealed class ResourceWriteBack(
                 column: 1,
                 $"an update changes no agent; run 'ocf resource edit {resource.TextOf("id")}', or delete the "
                 + "resource and create it again");
+        // Put returns a copy of the mapping with the key set, or with the key removed if the value is null or empty.
         return resource.Put("params", name, value);
     }
 
@@ -150,6 +151,7 @@ internal sealed class ResourceWriteBack(
         {
             group = AddScores(group, member, "prefer");
             group = AddScores(group, member, "avoid");
+            // Putting null removes the key.
             members.Add(member.Put("prefer", null).Put("avoid", null));
         }
 
@@ -177,8 +179,11 @@ internal sealed class ResourceWriteBack(
     /// </summary>
     private YamlMapping WithRequiredOnFail(YamlMapping resource, YamlMapping? previous)
     {
+        // The default response to a failed monitor is "restart".
         var hasCustomOnFail =
             (resource.Find("on-fail") as YamlMapping)?.TextOf("monitor") is not (null or "" or "restart");
+
+        // Ask whether this agent would lack on-fail=demote if all options had their defaults.
         var needsDemote = AgentNeeds.LacksDemote(ResourceOptions.Defaults with { Agent = resource.TextOf("agent") });
         var hasBecomePromotable = IsPromotable(resource) && !IsPromotable(previous);
         if (!needsDemote || hasCustomOnFail || !hasBecomePromotable) return resource;

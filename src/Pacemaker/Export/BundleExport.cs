@@ -22,15 +22,18 @@ internal sealed partial class BundleExport
     private BundleExport(UniqueClone bundle, Resource engine)
     {
         _bundle = bundle;
+        // The container's run_opts parameter holds its command-line options, such as "-p 80:80 -v /srv:/data". The
+        // ports and volumes among them become elements of their own.
         var runOptions = RunOptionsPattern().Match(GetParameter("run_opts") ?? "").Groups;
         var ports =
             runOptions["port"].Captures.Select((each, i) => CreatePortMapping(each.Value.Split(':'), i)).ToList();
         var storageMappings =
             runOptions["folder"].Captures.Select((each, i) => CreateStorageMapping(each.Value.Split(':'), i)).ToList();
+        var engineName = engine.Agent.Split(':')[^1]; // "podman" or "docker"
         XElement[] parts =
         [
             CreateElement(
-                engine.Agent.Split(':')[^1], ("image", GetParameter("image")), ("replicas", $"{bundle.Max}"),
+                engineName, ("image", GetParameter("image")), ("replicas", $"{bundle.Max}"),
                 ("replicas-per-host", $"{bundle.NodeMax}"), ("network", runOptions["net"].Value),
                 ("run-command", GetParameter("run_cmd")), ("options", runOptions["rest"].Value)),
             new("network", bundle.Network.Select(each => new XAttribute(each.Key, each.Value)), ports),
@@ -55,11 +58,16 @@ internal sealed partial class BundleExport
            let engine = firstInstance.Owner.Pattern.Members[0]
            where IsExportableContainer(engine, firstInstance.Owner.Id)
            let export = new BundleExport(firstInstance.Owner, engine)
-           // Pacemaker would not expand a remaining placeholder, such as that of the instance number.
-           where !export._parts
-               .Any(part => part.DescendantsAndSelf().Attributes().Any(each => each.Value.Contains("${")))
+           where !export.HasPlaceholder()
            select export,
     ];
+
+    /// <summary>
+    /// Returns whether any XML attribute still contains a placeholder, such as <c>${instance}</c>. Pacemaker would not
+    /// expand it.
+    /// </summary>
+    private bool HasPlaceholder() =>
+        _parts.Any(part => part.DescendantsAndSelf().Attributes().Any(each => each.Value.Contains("${")));
 
     /// <summary>
     /// Replaces the bundle's clone in the CIB with a <c>bundle</c> element. Replicas that differ in their constraints
@@ -76,6 +84,7 @@ internal sealed partial class BundleExport
             .Where(each => ClusterFiles.GetAttribute(each, "name") == "resource-stickiness").Remove();
         var meta = clone.Elements("group").Descendants("meta_attributes").Where(each => each.HasElements).ToList();
         clone.ReplaceWith(new XElement("bundle", new XAttribute("id", Id), _parts, meta));
+        // Make the constraints that named the clone name the bundle.
         foreach (var each in cib.Descendants("constraints").Elements().SelectMany(ClusterFiles.GetResourceReferences))
             if (each.Value == cloneId)
                 each.Value = Id;

@@ -23,6 +23,8 @@ internal sealed class ClusterExport
     /// <exception cref="XmlException">No CIB can describe the cluster.</exception>
     public ClusterExport(ClusterConfiguration cluster)
     {
+        // Some of Ocf's ids must change for Pacemaker. Devices and alerts are renamed now. Resources keep their ids
+        // until the comparison below is done.
         var ids = new ExportedIds(cluster, _warnings);
         cluster = ids.RenameDevicesAndAlerts();
         var fencing = new FencingExport(cluster);
@@ -59,6 +61,9 @@ internal sealed class ClusterExport
             ExportedCluster.Build(cluster, ResourceExport.Describe(cluster), [.. bundles.Select(each => each.Id)]);
         var options = input.Options.SelectMany(block => block.Values)
             .Where(each => !Leftovers.Matches(OcfOnlyProperties, each.Key)).Select(each => (each.Key, each.Value));
+
+        // Adapt the description to Pacemaker: leave out what only Ocf knows, and add the fencing options and a
+        // connection resource for each remote node.
         var cib = CibWriter.BuildTree(cluster, input with
         {
             Options = [ExportedCluster.CreateBlock([.. fencing.GetClusterOptions(), .. options])],
@@ -70,6 +75,8 @@ internal sealed class ClusterExport
                 .. input.Resources.Select(each => ResourceExport.WithoutOcfOnlyOptions(each, cluster)),
             ],
         });
+
+        // A bundle was written as a clone. Replace each such clone with a bundle element.
         foreach (var bundle in bundles) bundle.ReplaceCloneIn(cib);
         // Use the standard id. Pacemaker's tools change only that set, and a second set could override it.
         cib.Descendants("cluster_property_set").Single().SetAttributeValue("id", ClusterImport.BootstrapSetId);
@@ -78,7 +85,8 @@ internal sealed class ClusterExport
         Validate(cib);
         return cib;
 
-        // An attached node becomes a Pacemaker remote node. A member gets its Corosync node id, which starts at 1.
+        // A node that is attached to the cluster without being a member becomes a Pacemaker remote node. A member gets
+        // its Corosync node id, which starts at 1.
         static NodeDefinition AdaptNode(NodeDefinition node, Kernel.NodeId id) =>
             node.IsAttached ? node with { Kind = NodeKind.Remote } : node with { Id = $"{id.Index + 1}" };
     }
@@ -99,13 +107,15 @@ internal sealed class ClusterExport
 
     private static void Validate(XElement cib)
     {
-        // A clone lists several instances only if they differ and have roles. Pacemaker has no such clone, and separate
-        // clones are no substitute, because each of them would promote its instance.
+        // A clone element has several children only if its instances differ from each other and can be promoted.
+        // Pacemaker has no such clone. Separate clones are no substitute, because each would promote its own instance.
         foreach (var clone in cib.Descendants("clone"))
             if (clone.Elements().Count(each => each.Name.LocalName is "primitive" or "group") > 1)
                 throw new XmlException(
                     $"the instances of {ClusterFiles.IdOf(clone)[..^SchedulerModel.CloneSuffix.Length]} differ and "
                     + "have roles, which no clone of Pacemaker can; give them the same parameters and constraints");
+
+        // Reject characters that XML cannot hold. IsXmlChar rejects each half of a surrogate pair, so allow those too.
         foreach (var each in cib.Descendants().Attributes())
             if (each.Parent is { } element
                 && !each.Value.All(character => XmlConvert.IsXmlChar(character) || char.IsSurrogate(character)))

@@ -9,6 +9,8 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal sealed class ExportedIds(ClusterConfiguration cluster, List<string> warnings)
 {
+    // The ids that the CIB already uses: the set of cluster options, the remote nodes, and the groups with their
+    // resources and clones. A group that is one instance of a unique clone is a copy of a pattern, whose ids count too.
     private readonly HashSet<string> _usedIds =
     [
         ClusterImport.BootstrapSetId, .. cluster.RemoteNodes.Select(cluster.NameOf),

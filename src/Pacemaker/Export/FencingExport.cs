@@ -52,9 +52,9 @@ internal sealed class FencingExport(ClusterConfiguration original)
     }
 
     /// <summary>
-    /// Drops the devices that would be unsafe under Pacemaker, and the levels that use them. Pacemaker would use a
-    /// device without targets for any node, and would treat the fencing of one resource's path as the fencing of the
-    /// whole node. The devices of each level are also sorted, because Pacemaker runs them in their listed order.
+    /// Converts watchdogs and poison pills to their SBD form, and drops unsafe devices and the levels that use them.
+    /// Two kinds of device are unsafe under Pacemaker. A device without targets would be used for any node. A device
+    /// that cuts off only certain resources would count as having fenced the whole node.
     /// </summary>
     private static ClusterConfiguration AdaptDevices(ClusterConfiguration cluster)
     {
@@ -64,6 +64,7 @@ internal sealed class FencingExport(ClusterConfiguration original)
             Fencing = [.. cluster.Fencing.Where(IsSafe)],
             Topology =
             [
+                // Pacemaker runs a level's devices in their listed order, so heuristics go before the real switches.
                 .. cluster.Topology.Where(level => level.Devices.All(IsSafe))
                     .Select(level => new FencingLevel(level.Target, [.. level.Heuristics, .. level.Switches])),
             ],
@@ -80,8 +81,8 @@ internal sealed class FencingExport(ClusterConfiguration original)
     {
         if (!device.IsPoisonPill) return device.IsWatchdog ? device with { Reboots = true, Parameters = [] } : device;
 
-        // The timeout of fence_sbd is 6/5 of msgwait, rounded up. A second is added if the result equals the default
-        // fencing timeout, because an import derives no msgwait from the default.
+        // The timeout of fence_sbd is 6/5 of msgwait, rounded up. An import computes msgwait back from this timeout,
+        // unless the timeout equals the default fencing timeout. So add a second in that case.
         var msgwaitSeconds = GetTimeoutSeconds(device);
         var timeout = TimeSpan.FromSeconds((msgwaitSeconds * 6 + 4) / 5);
         if (timeout == ClusterProperties.Default.FencingTimeout) timeout += TimeSpan.FromSeconds(1);

@@ -11,6 +11,7 @@ namespace Ocf.Pacemaker;
 internal static class ResourceExport
 {
     private const string StickinessKey = "resource-stickiness";
+
     /// <summary>How much a monitor's interval is increased if another operation has the same one.</summary>
     private const int IntervalStepMs = 1000;
 
@@ -28,16 +29,16 @@ internal static class ResourceExport
                 [.. input.Colocations.Zip(
                     cluster.Colocations,
                     (constraint, configured) => constraint with { Influence = configured.Influence })],
-            // An order without an id was generated for Ocf's scheduler, and is omitted. For an order after any of
-            // several resources, Pacemaker derives the stops itself.
+            // An order without an id was generated only for Ocf's scheduler, and is omitted. For an order such as
+            // "a or b then c", Pacemaker derives the order of the stops itself.
             Orders =
                 [.. input.Orders.Where(each => each.Id != ""), .. InstanceLimits.CreateInstanceOrders(cluster.Groups)],
         };
     }
 
     /// <summary>
-    /// Removes the meta attributes that only Ocf knows, and those that have their default value. For example, without
-    /// <c>clone-max</c> a clone on all nodes grows when the Pacemaker cluster gets another node.
+    /// Removes the meta attributes that only Ocf knows, and those that have their default value. A default is better
+    /// left unstated: without <c>clone-max</c>, a clone on all nodes grows when the cluster gets another node.
     /// </summary>
     public static ResourceDefinition WithoutOcfOnlyOptions(ResourceDefinition resource, ClusterConfiguration cluster)
     {
@@ -73,9 +74,10 @@ internal static class ResourceExport
     }
 
     /// <summary>
-    /// Returns the stickiness to export for a group or member, or null if the inherited value is right. Pacemaker
-    /// counts a group's stickiness once for each member that inherits it, whereas Ocf counts it once in total. So the
-    /// group's stickiness is either divided among the members, or else assigned to the first member.
+    /// Returns the stickiness to export for a group or member, or null if the inherited value is right. Stickiness is
+    /// the score with which a resource prefers its current node. Pacemaker counts a group's stickiness once for each
+    /// member that inherits it, whereas Ocf counts it once in total. So the group's stickiness is either divided among
+    /// the members, or else assigned to the first member.
     /// </summary>
     private static int? GetExportedStickiness(string id, ClusterConfiguration cluster)
     {
@@ -88,8 +90,12 @@ internal static class ResourceExport
         // example, a group of 200 with two members and a default of 100 needs no setting at all.
         var isDividedAmongMembers = group.Members.All(each => each.Started && each.Stickiness != defaultStickiness)
             && (long)defaultStickiness * inheritingMembers == group.Stickiness;
+
+        // The id is that of the group itself.
         if (id == group.Id)
             return isDividedAmongMembers || group.Stickiness == defaultStickiness ? null : group.Stickiness;
+
+        // The id is that of a member.
         var memberStickiness = group.Members.First(each => each.Id == id).Stickiness;
         if (isDividedAmongMembers) return memberStickiness == 0 ? null : memberStickiness;
 

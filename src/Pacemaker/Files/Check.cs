@@ -19,9 +19,12 @@ internal sealed class Check
         FindInFiles = find;
     }
 
+    /// <summary>The name of this kind of mistake in reports, such as <c>short-timeout</c>.</summary>
     public string Kind { get; }
 
+    /// <summary>Searches the model. Finds nothing if this check reads the files instead.</summary>
     public Func<ClusterModel, IEnumerable<Mistake>> FindInModel { get; } = _ => [];
 
+    /// <summary>Searches the files. Finds nothing if this check reads the model instead.</summary>
     public Func<ClusterFiles, IEnumerable<Finding>> FindInFiles { get; } = _ => [];
 }

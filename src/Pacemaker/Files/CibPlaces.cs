@@ -48,7 +48,7 @@ internal sealed class CibPlaces
         if (site.Constraint is { } constraint) return _elementsByConstraint.GetValueOrDefault(constraint);
         if (site.Resource is not { } resource || _files.Find(resource.Id) is not { } element) return null;
 
-        // Prefer the pair or operation inside the resource, if the site names one.
+        // Prefer the name-value pair (nvpair) or the operation inside the resource, if the site names one.
         var inner = site switch
         {
             { Parameter: { } name } => FindPair(element, "instance_attributes", name),

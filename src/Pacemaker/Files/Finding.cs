@@ -25,6 +25,7 @@ public sealed record Finding(
         IXmlLineInfo lineInfo = place;
         // The XML reader gives the position of an element's name, one column after the opening bracket.
         var column = lineInfo.LinePosition - (place is XElement ? 1 : 0);
+        // ClusterDoctor, which runs the checks, fills in File and Kind.
         return new Finding(File: "", lineInfo.LineNumber, column, Kind: "", isError, problem, remedy);
     }
 }

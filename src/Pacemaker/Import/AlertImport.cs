@@ -5,6 +5,9 @@ using static Ocf.Pacemaker.ImportImpact;
 namespace Ocf.Pacemaker;
 
 /// <summary>Translates the <c>&lt;alerts&gt;</c> of a CIB into Ocf's alerts, and reports what it leaves out.</summary>
+/// <param name="ledger">
+/// Collects the remarks of the import. Each has an impact: <c>Operation</c>, <c>Setup</c> or <c>Cosmetic</c>.
+/// </param>
 internal sealed class AlertImport(ImportLedger ledger)
 {
     /// <summary>Patterns of the node attributes that Pacemaker sets and Ocf does not.</summary>
@@ -52,9 +55,10 @@ internal sealed class AlertImport(ImportLedger ledger)
     private Alert Translate(CibAlert alert)
     {
         var options = TranslateOptions(alert.Settings, AlertOptions.Default);
+        var id = NameSanitizer.Sanitize(alert.Settings.Element.Id);
+        var agentPath = alert.Settings.Value;
         return new Alert(
-            NameSanitizer.Sanitize(alert.Settings.Element.Id), alert.Settings.Value,
-            alert.Kinds.Count == 0 ? Alert.DefaultKinds : alert.Kinds, alert.Attributes, options,
+            id, agentPath, alert.Kinds.Count == 0 ? Alert.DefaultKinds : alert.Kinds, alert.Attributes, options,
             [.. alert.Recipients.Select(each => new AlertRecipient(each.Value, TranslateOptions(each, options)))]);
     }
 

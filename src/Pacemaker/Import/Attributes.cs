@@ -5,12 +5,13 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Pacemaker;
 
 /// <summary>
-/// The name-value pairs that apply to one CIB object, in Pacemaker's order of precedence. Reading a pair with a
-/// consuming method marks it as translated in the ledger, which later reports all other pairs.
+/// The name-value pairs that apply to one object of a CIB (Pacemaker's XML configuration), in Pacemaker's order of
+/// precedence. The import reads its settings through this class.
 /// </summary>
 /// <remarks>
 /// In a CIB, pairs (<c>nvpair</c>) are grouped in sets, each of which may have a score and a rule. To "consume" a pair
-/// is to read it and mark it as translated. The ledger is the import's record of such marks and of its remarks.
+/// is to read it and mark it as translated in the ledger. The ledger later reports every unmarked pair to the user,
+/// together with the "remarks": notes on settings that the import has changed or left out.
 /// </remarks>
 internal sealed class Attributes
 {
@@ -50,7 +51,7 @@ internal sealed class Attributes
         }
     }
 
-    /// <summary>The impact with which an invalid value is reported.</summary>
+    /// <summary>The area of the cluster's behaviour that a remark about an invalid value is said to affect.</summary>
     public ImportImpact Impact { get; init; } = ImportImpact.Placement;
 
     public IEnumerable<string> Names => _pairs.Select(each => each.Name).Distinct();
@@ -99,7 +100,8 @@ internal sealed class Attributes
     }
 
     /// <summary>
-    /// Returns the element's <paramref name="own"/> attribute if it is set, and otherwise consumes the named pair.
+    /// Returns <paramref name="own"/>, the value of an XML attribute on the object's own element, if that is set.
+    /// Otherwise consumes the named pair.
     /// </summary>
     public T? GetOwnValueOrConsume<T>(T? own, string name, Func<string, T?> parse) where T : struct
     {
@@ -142,7 +144,7 @@ internal sealed class Attributes
         {
             if (Consume(name) is not { } value) continue;
             consumed.Add(new(name, value));
-            // crmsh masks passwords, and cibsecret keeps them on the nodes.
+            // These are placeholders for a secret: crmsh prints asterisks, and cibsecret writes "lrm://".
             if (value is "******" or "lrm://")
                 AddRemark(
                     name, Impact == ImportImpact.Fencing ? Impact : ImportImpact.Setup,
@@ -188,10 +190,13 @@ internal sealed class Attributes
         each => each is AgentCondition or OperationCondition || (each is NestedCondition(var item) && IsStatic(item)));
 
     /// <summary>
-    /// Parses a limit; null if it is invalid or negative. The modulo turns INFINITY into zero, which means no limit.
+    /// Parses a limit; null if it is invalid or negative. INFINITY becomes zero, which means no limit.
     /// </summary>
-    private static int? ParseLimit(string text) =>
-        CibValue.ParseScore(text) is >= 0 and int limit ? limit % Resources.Score.Infinity : null;
+    private static int? ParseLimit(string text)
+    {
+        if (CibValue.ParseScore(text) is not { } limit || limit < 0) return null;
+        return limit % Resources.Score.Infinity;
+    }
 
     /// <summary>Parses the value of an option. Returns null for a value that Ocf does not support.</summary>
     private static object? Parse(OptionType type, string text) => type switch

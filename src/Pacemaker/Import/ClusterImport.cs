@@ -49,6 +49,7 @@ internal sealed class ClusterImport(
         var members = _nodes.All.Where(node => !node.IsRemote).ToList();
         var properties = PropertyImport.Translate(_clusterOptions, new Attributes(ledger, input.ResourceDefaults));
         var operations = new OperationImport(
+            // This is Pacemaker's older property for the default timeout of operations.
             input.OperationDefaults, _clusterOptions.Consume("default-action-timeout", CibValue.ParseTimeout),
             properties,
             ledger);
@@ -61,7 +62,8 @@ internal sealed class ClusterImport(
         foreach (var (pacemakerName, node) in _nodes.PacemakerNames.Zip(_nodes.All)) Names[pacemakerName] = node.Name;
 
         var quorum = corosync is null ? AssumeQuorum(members) : new QuorumImport(corosync, members, ledger).Translate();
-        // The old option with the expected votes needs no remark if it agrees with the imported nodes.
+        // Older Pacemaker versions store the expected votes as a property. If the value agrees with the imported nodes,
+        // consume it, so that the ledger does not report it as untranslated.
         if (_clusterOptions.Peek(ExpectedVotesOption) == $"{members.Sum(node => node.Votes)}")
             _clusterOptions.Consume(ExpectedVotesOption);
         var cluster = new ClusterConfiguration(
@@ -149,6 +151,7 @@ internal sealed class ClusterImport(
         var baseTokenMs = _totem.ConsumeNumber("token") ?? DefaultTokenMs;
         var nodesBeyondTwo = Math.Max(0L, listedNodes - 2);
         var token = TimeSpan.FromMilliseconds(baseTokenMs + nodesBeyondTwo * coefficientMs);
+        // Corosync's default for consensus, 1.2 times the token, is also the minimum.
         var minConsensus = token * 12 / 10;
         var consensus = _totem.ConsumeNumber("consensus") is { } consensusMs
             ? TimeSpan.FromMilliseconds(consensusMs)
@@ -168,8 +171,8 @@ internal sealed class ClusterImport(
     }
 
     /// <summary>
-    /// Reports the rings that are left out. A multicast ring has no node addresses, so no unconsumed setting would
-    /// reveal its loss.
+    /// Reports the rings that are left out. A multicast ring has only a network address (<c>bindnetaddr</c>) and no
+    /// node addresses. The ledger's final report of unconsumed settings would therefore not reveal its loss.
     /// </summary>
     private void ReportLostRings()
     {
@@ -183,7 +186,10 @@ internal sealed class ClusterImport(
                     + "add them, and 'networks'");
     }
 
-    /// <summary>Reports a controller of the kernel's DLM that will not start, because fencing is too weak.</summary>
+    /// <summary>
+    /// Reports it if the resource that controls the kernel's lock manager (DLM) will not start, because fencing is too
+    /// weak.
+    /// </summary>
     private void ReportWeakFencing(ClusterConfiguration cluster)
     {
         if (Resources.KernelDlm.ExplainWeakFencing(cluster) is not { } reason) return;
@@ -192,14 +198,14 @@ internal sealed class ClusterImport(
     }
 
     /// <summary>
-    /// Reports the tags and unused templates, which the readers have resolved, and the operator commands in the CIB's
-    /// status, which are not imported.
+    /// Reports what has no counterpart in Ocf: tags, which were replaced by their resources; templates that no resource
+    /// uses; and the granted tickets, standby and maintenance in the status section of Pacemaker's configuration (CIB).
     /// </summary>
     private void ReportTagsTemplatesAndStatus()
     {
         foreach (var each in tree.Root.Subtree)
         {
-            // The reader lists each template that is in use among input.Tags.
+            // Despite its name, input.Tags also lists each template that is in use.
             if (each.Name == "tag")
                 ledger.Add(each, ImportImpact.Cosmetic, $"the tag {each.Id} is replaced by its resources");
             else if (each.Name == "template" && input.Tags.All(used => used.Key != each.Id))

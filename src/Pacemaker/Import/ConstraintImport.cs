@@ -43,10 +43,16 @@ internal sealed class ConstraintImport(
     {
         // A location without resources gets the empty id, so that it is reported as naming a missing resource.
         foreach (var id in ExpandTags(location.Resources).DefaultIfEmpty(""))
+        {
+            // Only the id of a fence device has targets.
             if (fencing.FindTargets(id) is { } targets) ReportDeviceLocation(location, targets);
             else if (FindImportedGroup(id) is { } group) Add(location with { Resources = [id] }, group);
             else ReportMissingResource(location.Id, id);
-        if (Leftovers.Matches("cli-ban-* cli-prefer-* cli-standby-*", location.Id)) ReportLeftoverMove(location);
+        }
+
+        // Pacemaker's tools give these ids to the constraints that they create for a move or ban.
+        var isFromMoveOrBan = Leftovers.Matches("cli-ban-* cli-prefer-* cli-standby-*", location.Id);
+        if (isFromMoveOrBan) ReportLeftoverMove(location);
     }
 
     /// <summary>
@@ -97,8 +103,9 @@ internal sealed class ConstraintImport(
     {
         var exclusiveLocations = input.Locations.Where(each => each.Discovery == LocationConstraint.Exclusive
             && ExpandTags(each.Resources).Contains(location.Resources[0])).ToList();
-        // The ban is a rule that holds where none of the locations' rules does. It can be built only if all exclusive
-        // locations consist of rules, and is right only if none of them stays exclusive.
+        // The ban is one rule that matches the nodes which no exclusive location selects. It can be built only if all
+        // exclusive locations select their nodes by rules. It is right only if all of them lose their exclusive
+        // discovery in the import.
         var areAllEmulatedRules = exclusiveLocations.TrueForAll(each => each.Node is null && !CanKeepDiscovery(each));
         if (areAllEmulatedRules
             && RuleImport.BanWhereNoneHolds(exclusiveLocations.SelectMany(each => each.Rules)) is { } ban)
@@ -146,8 +153,9 @@ internal sealed class ConstraintImport(
     }
 
     /// <summary>
-    /// Imports a location for one node. A plain score is added to the group's scores. In an opt-in cluster a score of
-    /// zero differs from no score, so it remains a constraint.
+    /// Imports a location for one node. If the location has no role and no special discovery, its score is just added
+    /// to the group's score for that node. Otherwise it becomes a constraint. It also becomes a constraint if the sum
+    /// is zero in an opt-in cluster, where a score of zero allows the node, and a missing score does not.
     /// </summary>
     private void AddNodeLocation(LocationConstraint location, ResourceGroup group, int node)
     {
@@ -304,6 +312,7 @@ internal sealed class ConstraintImport(
         }
 
         var alternatives = firstSides.SelectMany(each => each ?? []).Distinct().ToList();
+        // The new constraint's id is its text, such as "a or b then promote c". Word returns the prefix for an action.
         var alternativesText =
             string.Join(" or ", alternatives.Select(first => OrderConstraint.Word(order.FirstAction) + first.Name));
         foreach (var then in thenResources)
@@ -353,24 +362,36 @@ internal sealed class ConstraintImport(
     {
         if (ResolveSide(pair.First, IsRoleAction(pair.FirstAction)) is not { } firsts
             || ResolveSide(pair.Then, IsRoleAction(pair.ThenAction)) is not { } thenResources)
+        {
             ReportMissingResource(pair.Id, pair.First, pair.Then);
-        else if (firsts.Intersect(thenResources).Any()) ReportOmitted(pair.Id, "both sides are the same resource here");
+            return;
+        }
+
+        if (firsts.Intersect(thenResources).Any())
+        {
+            ReportOmitted(pair.Id, "both sides are the same resource here");
+            return;
+        }
+
         // In Pacemaker, a resource that is ordered after a clone needs only one running instance.
-        else if (pair is { Kind: OrderKind.Mandatory, FirstAction: "start" }
+        if (pair is { Kind: OrderKind.Mandatory, FirstAction: "start" }
             && resources.FindUniqueClone(resources.NameOf(pair.First) ?? "") is { } clone
             && !resources.RequiresAllInstances(clone))
+        {
             AddOrderAfterAny(pair, [pair.First], pair.Then);
-        else
-            _orders.AddRange(
-                from first in firsts
-                from then in thenResources
-                select pair with
-                {
-                    Id = $"{OrderConstraint.Word(pair.FirstAction)}{first.Name} then "
-                        + $"{OrderConstraint.Word(pair.ThenAction)}{then.Name}",
-                    First = first.Id,
-                    Then = then.Id,
-                });
+            return;
+        }
+
+        _orders.AddRange(
+            from first in firsts
+            from then in thenResources
+            select pair with
+            {
+                Id = $"{OrderConstraint.Word(pair.FirstAction)}{first.Name} then "
+                    + $"{OrderConstraint.Word(pair.ThenAction)}{then.Name}",
+                First = first.Id,
+                Then = then.Id,
+            });
     }
 
     /// <summary>
@@ -392,11 +413,14 @@ internal sealed class ConstraintImport(
     }
 
     /// <summary>
-    /// Returns the resources for one side of a colocation or order, or null if the resource was left out or lacks the
-    /// roles. <c>Id</c> is the resource that the new constraint refers to, and <c>Name</c> is how the constraint's
-    /// generated id calls it. A constraint on a role applies to whichever instance has that role, so only the first
-    /// instance is then returned, under the clone's name.
+    /// Maps the CIB id on one side of a colocation or order to its resources in Ocf. Returns null if the resource was
+    /// left out, or if <paramref name="needsRoles"/> is set and the resource cannot be promoted.
     /// </summary>
+    /// <remarks>
+    /// In each result, <c>Id</c> is the Ocf resource that the new constraint refers to, and <c>Name</c> is the word for
+    /// it in the constraint's text. They differ only for a constraint on a role of a unique clone. Such a constraint
+    /// applies to whichever instance has the role, so the result is just the first instance, with the clone's name.
+    /// </remarks>
     private (string Id, string Name)[]? ResolveSide(string id, bool needsRoles)
     {
         if (resources.NameOf(id) is not { } name || ExpandInstances(name, needsRoles) is not { } instanceNames)

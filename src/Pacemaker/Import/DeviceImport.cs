@@ -11,10 +11,18 @@ namespace Ocf.Pacemaker;
 /// Translates a resource of the class <c>stonith</c> into a fence device, as pacemaker-fenced(7) describes its options.
 /// </summary>
 /// <remarks>
-/// A "plug" is the device's own name for a machine, such as a socket number, and the host map assigns plugs to nodes. A
-/// legacy agent is an old STONITH plug-in that a <c>fence_*</c> agent replaces. A device counts as a watchdog if its
-/// target resets itself, which includes a poison pill. To "consume" a parameter is to read it and mark it as
-/// translated. A '|' in its name separates alternatives, of which the first that is set counts.
+/// Terms used in this class:
+/// <list type="bullet">
+/// <item>A plug is the device's own name for a machine, such as a socket number.</item>
+/// <item>The host map assigns a plug to each node, as in <c>n1:1;n2:2</c>.</item>
+/// <item>A legacy agent is an old STONITH plug-in that a <c>fence_*</c> agent replaces.</item>
+/// <item>A watchdog device is one whose target resets itself. That includes a poison pill (SBD).</item>
+/// <item>The ledger collects the remarks that the import shows to the user.</item>
+/// <item>
+/// <c>Consume</c> reads a parameter and marks it as translated, and <c>Peek</c> only reads it. Given the name
+/// <c>a|b</c>, both read <c>a</c> if that is set, and otherwise <c>b</c>.
+/// </item>
+/// </list>
 /// </remarks>
 /// <param name="resourcePath">The resource first, followed by the group and the clone that contain it, if any.</param>
 internal sealed class DeviceImport(
@@ -29,7 +37,7 @@ internal sealed class DeviceImport(
         "fence_ipmilan* fence_ilo fence_ilo? fence_ilo*_ssh fence_ilo_mp fence_idrac fence_imm fence_redfish fence_rs? "
         + "fence_amt* fence_alom";
 
-    // path[0] is the stonith resource itself.
+    // resourcePath[0] is the stonith resource itself.
     private readonly string _id = resourcePath[0].Id;
 
     /// <summary>How to replace the resource's agent, or null if it is not a legacy agent.</summary>
@@ -66,18 +74,24 @@ internal sealed class DeviceImport(
             ledger.Omit(
                 operation, ImportImpact.Cosmetic,
                 $"the operation {operation.Name} of {_id} is left out: Ocf checks each device once a minute");
+
+        // Create a bare device first, because the steps below depend on what kind of agent it has.
         var device = new FencingDevice(
             Index: 0, NameSanitizer.Sanitize(_id), agent, nodes.Ids, Parameters: [], Timeout: default, Delays: []);
         if (device.Id != _id)
             ledger.Add(
                 _id, ImportImpact.Cosmetic, $"{_id} is called {device.Id} here: {NameSanitizer.ExplainChange(_id)}");
-        // Ocf unfences after such a device anyway, so the attribute needs no remark.
+        // A device that leaves the power on cuts storage or network. Ocf always unfences after such a device, so
+        // provides=unfencing counts as translated.
         if (device.LeavesPower && _meta.Peek("provides") == "unfencing") _meta.Consume("provides");
+        // A heuristic switches nothing. Its success lets the other devices of its fencing level act.
         if (device.IsHeuristic)
             ledger.Add(
                 _id, ImportImpact.Operation,
                 $"the heuristic {_id} guards all devices of its level, also those that are listed before it, "
                 + "but does not keep a node without quorum from fencing itself");
+
+        // Fill in the device. The order matters, because later steps read what earlier steps have set.
         var hostMap = HostMap.Read(_parameters.Consume(HostMap.Parameter) ?? "");
         if (_legacyAgent is not null) hostMap = [.. _legacyAgent.ConsumeHosts(_parameters), .. hostMap];
         device = device with { Parameters = device.IsWatchdog ? [] : ImportParameters(device) };
@@ -114,6 +128,7 @@ internal sealed class DeviceImport(
         {
             if (name is HostMap.Parameter or "priority") return false;
             var value = _parameters.Peek(name) ?? "";
+            // Only Pacemaker's own parameters carry over from a legacy agent. LegacyAgent.Translate handles the rest.
             if (rules.WhyIgnored(name, value) is not null) return false;
             if (_legacyAgent is not null && !name.StartsWith("pcmk_", StringComparison.Ordinal)) return false;
             var isStandardRebootAction = name == RebootAction && ParseRebootAction(value) is not null;
@@ -236,15 +251,24 @@ internal sealed class DeviceImport(
         // wait equally long for all of its targets. So collect the distinct delays that each fencing node would have.
         var delaysByFencingNode =
             nodes.Ids.Select(node => (device.Targets - node).Select(each => delaysByTarget[each.Index]).Distinct());
-        return delaysByFencingNode.All(delays => delays.Count() <= 1)
-            ? device with { DelayMax = maxDelay,
-                Delays = [.. delaysByFencingNode.Select(delays => delays.FirstOrDefault())] }
-            : device with { DelayMax = maxDelay, Delays = new TimeSpan[delaysByTarget.Length],
-                TargetDelays = delaysByTarget };
+        var isPlainDelayEquivalent = delaysByFencingNode.All(delays => delays.Count() <= 1);
+        if (isPlainDelayEquivalent)
+        {
+            return device with
+            {
+                DelayMax = maxDelay,
+                Delays = [.. delaysByFencingNode.Select(delays => delays.FirstOrDefault())],
+            };
+        }
+
+        // Otherwise keep the delays per target, and give every fencing node a plain delay of zero.
+        var zeroDelays = new TimeSpan[delaysByTarget.Length];
+        return device with { DelayMax = maxDelay, Delays = zeroDelays, TargetDelays = delaysByTarget };
     }
 
     /// <summary>
-    /// Adds the host map where one is needed. The device still knows a renamed node by its previous name.
+    /// Adds the host map where one is needed. If the import has renamed a node, the map translates the new name to the
+    /// name in Pacemaker, which is the one that the device knows.
     /// </summary>
     private FencingDevice WithHostMap(FencingDevice device, IReadOnlyList<(string Node, string Plug)> hostMap)
     {

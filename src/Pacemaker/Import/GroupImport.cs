@@ -16,6 +16,8 @@ internal static class GroupImport
     {
         // Each entry is a copy of the group with the options that one member would give it.
         var memberOptions = memberMetas.ConvertAll(meta => meta.Consume(ResourceOptions.Group, group));
+
+        // The group counts as started if it is started itself, or if its first member is.
         var isStarted = group.Started || memberOptions[0].Started;
 
         // In Pacemaker, each running member adds the stickiness that it inherits from the group. The members from the

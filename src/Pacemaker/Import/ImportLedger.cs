@@ -8,10 +8,18 @@ namespace Ocf.Pacemaker;
 /// and reports the rest, so a setting that no translation knows cannot be dropped silently.
 /// </summary>
 /// <remarks>
-/// A remark's impact says what it affects, from fencing down to cosmetic. <c>Leftovers.Classify</c> looks up the impact
-/// and the reason for a setting that was not consumed, and returns null if the setting is harmless. Its first argument
-/// says where the setting is: <c>{section}</c> in corosync.conf, <c>&lt;element&gt;</c> in the CIB, or a word for the
-/// kind of a name-value pair (<c>nvpair</c>).
+/// An import translates a Pacemaker CIB and a corosync.conf into a cluster file, and uses this class as follows:
+/// <list type="number">
+/// <item>Each translation marks the name-value pairs (<c>nvpair</c>, or "pair") that it has consumed.</item>
+/// <item>
+/// Where something cannot be translated exactly, the translation adds a remark for the user. The remark's impact says
+/// what is affected, from fencing down to cosmetic.
+/// </item>
+/// <item>
+/// <see cref="Finish"/> passes each remaining setting, with its context, to <c>Leftovers.Classify</c>. That returns the
+/// impact and reason for a remark, or null if the setting is harmless.
+/// </item>
+/// </list>
 /// </remarks>
 internal sealed class ImportLedger(string file, CibTree tree)
 {
@@ -31,8 +39,8 @@ internal sealed class ImportLedger(string file, CibTree tree)
     private readonly ILookup<string?, CibElement> _byId = tree.Root.Subtree
         .Where(each => each.Name is not ("resource_ref" or "obj_ref" or "node")).ToLookup(each => each.Peek("id"));
 
-    /// <summary>Returns the CIB element of a source, or null if the readers generated the source.</summary>
-    /// <param name="source">An element, its id, or the node, operation or set that was read from it.</param>
+    /// <summary>Returns the CIB element that a remark is about, or null if the CIB has no such element.</summary>
+    /// <param name="source">The element itself, its id, or an object that was read from it, such as a node.</param>
     public CibElement? FindElement(object? source) => source switch
     {
         null or CibElement => source as CibElement,
@@ -126,6 +134,8 @@ internal sealed class ImportLedger(string file, CibTree tree)
                 line,
                 defaultImpact,
                 "this line is left out: it is no setting, or a later line replaces it");
+
+        // Leftovers names a section of corosync.conf as "{section}", and an element of the CIB as "<element>".
         foreach (var (key, value) in section.Values.Where(each => !section.ConsumedKeys.Contains(each.Key)))
             if (Leftovers.Classify($"{{{section.Name}}}", key, value, defaultImpact) is var (impact, reason))
                 Add(section, key, impact, $"{key} of '{section.Name}' is left out: {reason}");

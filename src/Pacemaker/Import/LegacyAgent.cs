@@ -6,11 +6,19 @@ namespace Ocf.Pacemaker;
 /// Maps an old STONITH plug-in of cluster-glue to the fence agent for the same hardware, so that
 /// <see cref="DeviceImport"/> can replace it.
 /// </summary>
+/// <param name="Type">The name of the old plug-in.</param>
+/// <param name="Agent">The name of the fence agent that replaces the plug-in.</param>
 /// <param name="HostsParameter">
-/// The name of the plug-in's parameter that lists its nodes, perhaps each with a plug.
+/// The name of the plug-in's parameter that lists its nodes, perhaps each with a plug (an outlet of a power switch).
+/// Empty if the plug-in has no such parameter.
 /// </param>
-/// <param name="Renames">Its other parameters, separated by blanks: <c>OLD:NEW</c>, or a name that both use.</param>
-/// <param name="MissingSetup">Advice on what the agent needs beyond the CIB, or null if it needs nothing.</param>
+/// <param name="Renames">
+/// The plug-in's other parameters, separated by blanks. <c>ipaddr:ip</c> means that the plug-in's <c>ipaddr</c> is the
+/// agent's <c>ip</c>. A name without a colon is the same in both.
+/// </param>
+/// <param name="MissingSetup">
+/// Advice on what the agent needs beyond Pacemaker's configuration (the CIB), or null if it needs nothing.
+/// </param>
 internal sealed record LegacyAgent(
     string Type, string Agent, string HostsParameter, string Renames, string? MissingSetup = null)
 {
@@ -43,26 +51,49 @@ internal sealed record LegacyAgent(
     public IReadOnlyList<(string Node, string Plug)> ConsumeHosts(Attributes parameters) =>
         HostMap.Read(parameters.Consume(HostsParameter) is { } list and not "AUTO" ? list.Replace(',', ' ') : "");
 
-    /// <summary>Consumes the plug-in's parameters, and returns the equivalent ones of the fence agent.</summary>
+    /// <summary>
+    /// Consumes the plug-in's parameters, which marks them as imported, and returns the equivalent parameters of the
+    /// fence agent.
+    /// </summary>
     public IEnumerable<KeyValuePair<string, string>> Translate(Attributes parameters)
     {
-        var isPasswordInFile =
-            parameters.Consume<bool>("passwd_method", text => text is "file" or "param" ? text == "file" : null);
-        foreach (var oldAndNewName in Renames.Split(' ').Select(each => each.Split(':')))
-        foreach (var (_, value) in parameters.ConsumeAll([oldAndNewName[0]]))
-            yield return oldAndNewName[^1] switch
-            {
-                "password" when isPasswordInFile == true => new("password" + ParameterName.FileSuffix, value),
-                "privlvl" => new("privlvl", value.ToLowerInvariant()),
-                var name => new(name, value),
-            };
-        var isLanplus =
-            parameters.Consume<bool>("interface", text => text is "lan" or "lanplus" ? text == "lanplus" : null);
-        if (isLanplus == true) yield return new("lanplus", "1");
+        // With passwd_method=file, the password parameter holds the name of a file instead of the password.
+        var isPasswordInFile = ConsumeChoice(parameters, "passwd_method", trueWord: "file", falseWord: "param");
+        foreach (var rename in Renames.Split(' '))
+        {
+            var names = rename.Split(':');
+            var oldName = names[0];
+            var newName = names[^1];
+            foreach (var (_, value) in parameters.ConsumeAll([oldName]))
+                yield return newName switch
+                {
+                    "password" when isPasswordInFile => new("password" + ParameterName.FileSuffix, value),
+                    "privlvl" => new("privlvl", value.ToLowerInvariant()),
+                    _ => new(newName, value),
+                };
+        }
+
+        // The plug-in names the IPMI protocol in 'interface', whereas the agent has a flag for lanplus.
+        var isLanplus = ConsumeChoice(parameters, "interface", trueWord: "lanplus", falseWord: "lan");
+        if (isLanplus) yield return new("lanplus", "1");
+
+        // A libvirt URI such as qemu+ssh://admin@host/system gives the agent its host and user. A URI without a host
+        // is not consumed.
         if (!Uri.TryCreate(parameters.Peek("hypervisor_uri"), UriKind.Absolute, out var uri) || uri.Host == "")
             yield break;
         parameters.Consume("hypervisor_uri");
         yield return new("ip", uri.Host);
         yield return new("username", uri.UserInfo == "" ? "root" : uri.UserInfo);
+    }
+
+    /// <summary>
+    /// Consumes a parameter that has two valid values, and returns whether it is <paramref name="trueWord"/>. An
+    /// invalid value is reported.
+    /// </summary>
+    private static bool ConsumeChoice(Attributes parameters, string name, string trueWord, string falseWord)
+    {
+        return parameters.Consume<bool>(name, Parse) == true;
+
+        bool? Parse(string text) => text == trueWord || text == falseWord ? text == trueWord : null;
     }
 }

@@ -16,6 +16,7 @@ internal sealed class NodeImport
 {
     private readonly List<NodeConfiguration> _nodes = [];
     private readonly List<string> _pacemakerNames = [];
+    // Collects what the import has changed or left out, for the report to the user.
     private readonly ImportLedger _ledger;
 
     /// <exception cref="XmlException">There are no nodes, or too many.</exception>
@@ -59,7 +60,10 @@ internal sealed class NodeImport
     /// <summary>The number of Corosync rings (networks) that are imported.</summary>
     public int RingCount { get; }
 
-    /// <summary>A placeholder address from the range reserved for documentation, which no machine has.</summary>
+    /// <summary>
+    /// A placeholder address for the next node to be added. It is from the range reserved for documentation, so no
+    /// machine has it.
+    /// </summary>
     private string NextPlaceholderAddress => $"192.0.2.{_nodes.Count + 1}";
 
     /// <summary>Whether the resource is Pacemaker's connection to a remote node. Ocf needs no such resource.</summary>

@@ -16,7 +16,10 @@ namespace Ocf.Pacemaker;
 /// <param name="defaults">The CIB's default attributes for all operations.</param>
 /// <param name="defaultTimeout">The <c>default-action-timeout</c> property of Pacemaker 1.1.</param>
 /// <param name="properties">The imported cluster properties.</param>
-/// <param name="ledger">Receives the remarks.</param>
+/// <param name="ledger">
+/// Records which parts of the CIB were translated ("consumed"), and collects a remark for the user about each part that
+/// was changed or left out.
+/// </param>
 internal sealed class OperationImport(
     IReadOnlyList<AttributeBlock> defaults, TimeSpan? defaultTimeout, ClusterProperties properties, ImportLedger ledger)
 {
@@ -31,8 +34,8 @@ internal sealed class OperationImport(
     private static readonly TimeSpan IntervalTolerance = TimeSpan.FromSeconds(2);
 
     /// <summary>
-    /// Whether a monitor with a role stays an additional monitor if there is also one without a role. An edit sets
-    /// this, so that a later command can still name that monitor.
+    /// If true, a monitor for one clone role is never merged into a monitor without a role, and stays an additional
+    /// monitor. Commands that edit operations set this, so that a later command can still name that monitor.
     /// </summary>
     public bool KeepsRoles { get; init; }
 
@@ -42,7 +45,7 @@ internal sealed class OperationImport(
     /// <param name="isPromotable">Whether the resource is part of a promotable clone.</param>
     public Resource AddTo(Resource resource, ResourceDefinition definition, bool isPromotable)
     {
-        // The list holds the actions that the cluster can call for this resource.
+        // The second argument lists the actions that the cluster can call for this resource.
         var operations = ReadOperations(definition,
         [
             "start", "stop", "monitor", "reload", "reload-agent", .. ActionsIf(isPromotable, "promote", "demote"),
@@ -52,9 +55,9 @@ internal sealed class OperationImport(
         var recurring = operations.FindAll(each => each.Source.IntervalMs > 0);
         var (mainMonitors, additional) = SplitMonitors(recurring);
 
-        // In Ocf, probes and notifications share the main monitor's timeout. If they need a longer one, that would
-        // delay the detection of a hung service. So the main monitor then becomes an additional monitor, which has its
-        // own timeout. Each maximum below is null if there is no such timeout.
+        // In Ocf, probes and notifications share the main monitor's timeout. Raising that timeout for their sake would
+        // delay the detection of a hung service. So if they need longer, the main monitor becomes an additional
+        // monitor, which has its own timeout. Each maximum below is null if there is no such timeout.
         var longestProbeTimeout = GetNonRecurring("monitor", "notify").Max(each => each.Timeout);
         var longestMonitorTimeout = mainMonitors.Max(each => (TimeSpan?)each.EffectiveTimeout);
         var wouldDelayDetection = longestProbeTimeout is { } probeTimeout
@@ -81,6 +84,8 @@ internal sealed class OperationImport(
                 ImportOnFailOf("start"), ImportOnFailOf("monitor"), ImportOnFailOf("promote"), ImportOnFailOf("demote"),
                 ImportOnFailOf("stop")),
         };
+
+        // The agent pgsqlms needs on-fail=demote on its monitor. Add that if the CIB lacks it.
         if (!isPromotable || !AgentNeeds.LacksDemote(resource)) return resource;
         ledger.Add(
             definition.Id, ImportImpact.Operation,
@@ -124,7 +129,8 @@ internal sealed class OperationImport(
                 ledger.Omit(each, ImportImpact.Operation, $"{description} is left out: it is defined twice");
             else used.Add(operation);
 
-            // Keep the ledger from reporting these attributes as unknown. ChooseOnFail reads on-fail where it matters.
+            // Keep the ledger from reporting these attributes as unknown. The role of a non-recurring operation needs
+            // no translation, and ChooseOnFail reads on-fail for the actions that have a response to failures.
             if (each.IntervalMs == 0) ledger.FindElement(each)?.IgnoreAttributes("role");
             ledger.FindElement(each)?.IgnoreAttributes("on-fail");
         }
@@ -158,11 +164,12 @@ internal sealed class OperationImport(
     /// Splits the recurring monitors into those that merge into the main monitor, which covers all roles, and
     /// additional ones. A monitor that is clearly more frequent or deeper is an additional one.
     /// </summary>
-    private (List<Operation> Plain, List<RecurringMonitor> Further) SplitMonitors(List<Operation> recurring)
+    private (List<Operation> Main, List<RecurringMonitor> Additional) SplitMonitors(List<Operation> recurring)
     {
         // A candidate for the main monitor has the basic check level, and watches a running resource.
         var candidates = recurring.FindAll(each => GetCheckLevel(each) == 0 && each.Source.Role != Role.Stopped);
-        if (KeepsRoles && candidates.Exists(each => !HasCloneRole(each))) candidates.RemoveAll(HasCloneRole);
+        var hasCandidateWithoutRole = candidates.Exists(each => !HasCloneRole(each));
+        if (KeepsRoles && hasCandidateWithoutRole) candidates.RemoveAll(HasCloneRole);
 
         // The candidate with the longest interval is the main monitor, and candidates with nearly that interval merge
         // with it. The merged monitor gets the shortest of their intervals, so each longer one is reported.
@@ -171,15 +178,7 @@ internal sealed class OperationImport(
         foreach (var each in mainMonitors.Where(each => each.Interval > mainMonitors.Min(other => other.Interval)))
             ReportMerged(each);
 
-        // The main monitor watches all roles, which is a change if the CIB asked for only one. In Pacemaker a monitor
-        // without a role watches only the unpromoted instances, so it counts as one for that role.
-        var watchesPromoted = mainMonitors.Exists(each => each.Source.Role == Role.Promoted);
-        var watchesUnpromoted = mainMonitors.Exists(each => each.Source.Role != Role.Promoted);
-        var watchesBothRoles = watchesPromoted && watchesUnpromoted;
-        if (mainMonitors.Find(HasCloneRole) is { } roleMonitor && !watchesBothRoles)
-            ledger.Add(
-                roleMonitor.Source, ImportImpact.Cosmetic,
-                $"the monitor {roleMonitor.Source.Id} watches all roles here, not only {roleMonitor.Source.Role}");
+        ReportIfRolesWiden(mainMonitors);
 
         var additional = WithoutRoleDuplicates([.. recurring.Except(mainMonitors)]);
         foreach (var each in additional.Skip(WatchOptions.MaxMonitors))
@@ -192,12 +191,25 @@ internal sealed class OperationImport(
         return (mainMonitors, additionalMonitors.ToList());
     }
 
+    /// <summary>Adds a remark if the CIB monitors only one role, because Ocf's main monitor watches all.</summary>
+    private void ReportIfRolesWiden(List<Operation> mainMonitors)
+    {
+        // In Pacemaker a monitor without a role watches only the unpromoted instances.
+        var watchesPromoted = mainMonitors.Exists(each => each.Source.Role == Role.Promoted);
+        var watchesUnpromoted = mainMonitors.Exists(each => each.Source.Role != Role.Promoted);
+        var watchesBothRoles = watchesPromoted && watchesUnpromoted;
+        if (mainMonitors.Find(HasCloneRole) is { } roleMonitor && !watchesBothRoles)
+            ledger.Add(
+                roleMonitor.Source, ImportImpact.Cosmetic,
+                $"the monitor {roleMonitor.Source.Id} watches all roles here, not only {roleMonitor.Source.Role}");
+    }
+
     /// <summary>Whether a monitor is restricted to promoted or to unpromoted instances.</summary>
     private static bool HasCloneRole(Operation monitor) => monitor.Source.Role is Role.Promoted or Role.Unpromoted;
 
     /// <summary>
-    /// Drops a promoted-role monitor that duplicates a monitor without a role, because in Ocf the latter covers all
-    /// roles.
+    /// Drops a monitor for the promoted role if a monitor without a role does the same check, because in Ocf a monitor
+    /// without a role covers all roles.
     /// </summary>
     private List<Operation> WithoutRoleDuplicates(List<Operation> monitors)
     {
@@ -231,8 +243,8 @@ internal sealed class OperationImport(
     /// </summary>
     private TimeSpan MergeTimeouts(ResourceDefinition definition, List<Operation> operations)
     {
-        // The first operation is the main one, such as the start. It counts even if it has only the default timeout.
-        // The others count only if the CIB gives them a timeout.
+        // The first operation is the one after which Ocf's timeout is named, such as the start. It counts even if it
+        // has only the default timeout. The other operations count only if the CIB gives them a timeout.
         var longest =
             operations.Select((each, i) => i == 0 ? each.EffectiveTimeout : each.Timeout).Max() ?? DefaultTimeout;
         foreach (var each in operations.Where(each => each.EffectiveTimeout != longest))
@@ -263,8 +275,11 @@ internal sealed class OperationImport(
         var response = configured.Where(each => each is { } value && IsSupported(value)).Max() ?? defaultResponse;
         // An administrator who ignores a failed stop does not want the node fenced for it.
         if (action == "stop" && configured.Contains(OnFail.Ignore)) response = OnFail.Block;
-        // Without fencing Pacemaker blocks a failed stop, and stops after any other failure.
+        // With fencing disabled, Pacemaker treats on-fail=fence as on-fail=stop, except for a failed stop, which it
+        // blocks.
         if (response == OnFail.Fence && action != "stop" && !properties.FencingEnabled) return OnFail.Stop;
+
+        // Add a remark for each operation that asked for another response than the chosen one.
         foreach (var (operation, configuredResponse) in operations.Zip(configured))
         {
             var ownResponse = configuredResponse ?? defaultResponse;
@@ -292,7 +307,8 @@ internal sealed class OperationImport(
         {
             "stop" => value is OnFail.Fence or OnFail.Block,
             "monitor" => value != OnFail.Demote || isPromotable,
-            _ => value != OnFail.Demote && (value != OnFail.Ignore || action == "start"),
+            "start" => value != OnFail.Demote,
+            _ => value is not (OnFail.Demote or OnFail.Ignore),
         };
     }
 
@@ -309,7 +325,10 @@ internal sealed class OperationImport(
 
         public TimeSpan Interval => TimeSpan.FromMilliseconds(Source.IntervalMs);
 
-        /// <summary>Returns an attribute of the element or, if it has none, consumes the pair of that name.</summary>
+        /// <summary>
+        /// Returns the XML attribute with this name or, if the element lacks it, the name-value pair from
+        /// <see cref="Meta"/>. The ledger then counts the value as translated.
+        /// </summary>
         public T? Consume<T>(string name, Func<string, T?> parse) where T : struct =>
             Meta.GetOwnValueOrConsume(Element?.Value(name, parse), name, parse);
     }

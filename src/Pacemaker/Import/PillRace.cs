@@ -24,8 +24,9 @@ internal static class PillRace
         var headStart = TimeSpan.FromSeconds(Math.Ceiling(fast.Pill.Timeout.TotalSeconds / 4));
         var hasPriority = cluster.Properties.PriorityFencingDelay > TimeSpan.Zero
             && cluster.Groups.Any(group => group.Priority != 0);
-        // Without any delay that favours a node, the cluster is unsafe under Pacemaker too, and is only reported.
-        // The fast node's shortest delay is the least of the four, so these two tests mean that all four are equal.
+        // If both nodes always wait equally long and there is no priority delay, nothing favours one node. Such a
+        // cluster is unsafe under Pacemaker too, so the problem is reported as inherited, and nothing is changed.
+        // fast.MinDelay is the least of the four bounds, so the two comparisons show that all four are equal.
         var haveSameFixedDelay = fast.MinDelay == slow.MaxDelay && fast.MinDelay == fast.MaxDelay;
         if (haveSameFixedDelay && cluster.Properties.PriorityFencingDelay == TimeSpan.Zero)
         {
@@ -41,8 +42,9 @@ internal static class PillRace
         {
             cluster = cluster.WithDevices(device => device.IsPoisonPill ? device with { DelayMax = default } : device);
             var delays = slow.Pill.Delays.ToArray();
-            // Recompute the racers, because dropping the random delays may have shortened the fast node's longest one.
-            delays[slow.Node.Index] = GetRacers(cluster)[0].MaxDelay + headStart;
+            // Ask again for the fast node's longest delay, because dropping the random delays may have shortened it.
+            var fastWithoutRandomDelay = GetRacers(cluster)[0];
+            delays[slow.Node.Index] = fastWithoutRandomDelay.MaxDelay + headStart;
             cluster = cluster.WithDevices(each => each.Id == slow.Pill.Id ? each with { Delays = delays } : each);
             ledger.Add(
                 slow.Pill.Id, ImportImpact.Fencing,
@@ -56,8 +58,8 @@ internal static class PillRace
     }
 
     /// <summary>
-    /// Raises <c>priority-fencing-delay</c> if needed. The delays add up, and the node with the higher priority must
-    /// win even if it has the fixed delay.
+    /// Raises <c>priority-fencing-delay</c> if needed. The less important node waits for that delay in addition to its
+    /// own. The sum must be long enough that the more important node wins, even if that is the slow node.
     /// </summary>
     private static ClusterConfiguration WithSufficientPriorityDelay(ClusterConfiguration cluster, Attributes options)
     {

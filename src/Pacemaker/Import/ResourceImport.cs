@@ -12,12 +12,15 @@ namespace Ocf.Pacemaker;
 /// <remarks>
 /// An "id" is a resource's id in the CIB, and a "name" is what it is called in Ocf. An anonymous clone, whose instances
 /// are interchangeable, becomes one group with clone options. A globally unique clone or a bundle becomes one group for
-/// each instance, all copied from a pattern. To "consume" an attribute is to read it and mark it as translated.
+/// each instance, all copied from a pattern. To "consume" an attribute is to read it and mark it as translated. A
+/// "path" is a resource followed by the group and the clone that contain it. The ledger collects remarks for the user
+/// about what was changed or left out.
 /// </remarks>
 internal sealed class ResourceImport(
     SchedulerInput input, NodeImport nodes, ClusterProperties properties, OperationImport operations,
     ImportLedger ledger)
 {
+    // Each of these options has a current and a legacy name, separated by a bar.
     public const string PromotedMaxOption = "promoted-max|master-max";
     public const string PromotedNodeMaxOption = "promoted-node-max|master-node-max";
 
@@ -49,7 +52,9 @@ internal sealed class ResourceImport(
     /// </summary>
     public string? NameOf(string id) => _nameById.GetValueOrDefault(id);
 
-    /// <summary>Pairs of a CIB id and its name in Ocf. See <see cref="ImportedCluster.Names"/>.</summary>
+    /// <summary>
+    /// Pairs of a CIB id and its name in Ocf. A unique clone or bundle is listed by its instances, not as a whole.
+    /// </summary>
     public IEnumerable<KeyValuePair<string, string>> Names =>
         _nameById.Where(each => FindUniqueClone(each.Value) is null).Concat(_instanceNames);
 
@@ -168,8 +173,8 @@ internal sealed class ResourceImport(
         || meta.ConsumeScore(PromotedNodeMaxOption, defaultValue: 1) == 0;
 
     /// <summary>
-    /// Reads the options of an anonymous clone. Pacemaker also runs at most one instance per node, so clamping higher
-    /// limits changes nothing.
+    /// Reads the options of an anonymous clone. Ocf runs at most one instance per node. So does Pacemaker, so clamping
+    /// a higher limit does not change the placement.
     /// </summary>
     private CloneOptions ReadAnonymousCloneOptions(Attributes meta, bool isPromotable)
     {
@@ -192,9 +197,7 @@ internal sealed class ResourceImport(
     }
 
     /// <summary>Returns a resource's meta attributes. The innermost value wins, and the defaults come last.</summary>
-    /// <param name="path">
-    /// A resource, followed by the group and clone that contain it. The other methods use the same form.
-    /// </param>
+    /// <param name="path">A resource, followed by the group and clone that contain it.</param>
     private Attributes GetMetaAttributes(ResourceDefinition[] path) => new(
         ledger, new RuleContext(0) { Resource = path[0] },
         path.Select(each => each.Meta).Append(input.ResourceDefaults));
@@ -207,6 +210,8 @@ internal sealed class ResourceImport(
         var definition = path[0];
         var outermostId = path[^1].Id;
         var isPrimitive = definition.Kind == ResourceKind.Primitive;
+
+        // A primitive is its own only member. The path of a group's member is that member, then the group's path.
         var memberPaths =
             isPrimitive ? [path] : definition.Children.Select(member => path.Prepend(member).ToArray()).ToList();
         // The class of the first member whose agent Ocf cannot run, or null if it can run all.
@@ -221,6 +226,7 @@ internal sealed class ResourceImport(
             return null;
         }
 
+        // Name the group, and translate its members.
         var name = ReserveName(definition.Id);
         _nameById[outermostId] = name;
         _nameById[definition.Id] = name;
@@ -231,6 +237,8 @@ internal sealed class ResourceImport(
         // A member of an anonymous clone goes by the clone's name.
         foreach (var (memberPath, member) in memberPaths.Zip(members))
             _nameById[memberPath[0].Id] = cloneOptions is null ? member.Id : name;
+
+        // Build the group. Ocf has some options per group that Pacemaker has per member, so merge those of the members.
         var defaults = ResourceOptions.Group.Defaults with { Stickiness = properties.Stickiness };
         var group = GetMetaAttributes(path).Consume(ResourceOptions.Group, defaults) with
         {

@@ -6,9 +6,16 @@ namespace Ocf.Pacemaker;
 /// <summary>Inspects and rewrites the rules of location constraints for <see cref="ConstraintImport"/>.</summary>
 internal static class RuleImport
 {
-    /// <summary>The built-in node attributes of Pacemaker that the rule reads, and Ocf does not have.</summary>
-    public static IEnumerable<string> FindUnknownAttributes(Rule rule) => RuleAttributes.GetReferencedNames(rule)
-        .Where(name => name.StartsWith('#') && !Leftovers.Matches("#uname #kind #health*", name));
+    /// <summary>
+    /// Returns the built-in node attributes of Pacemaker that the rule reads, and Ocf does not have. The names of
+    /// built-in attributes begin with '#'.
+    /// </summary>
+    public static IEnumerable<string> FindUnknownAttributes(Rule rule)
+    {
+        const string supportedNamePatterns = "#uname #kind #health*";
+        return RuleAttributes.GetReferencedNames(rule)
+            .Where(name => name.StartsWith('#') && !Leftovers.Matches(supportedNamePatterns, name));
+    }
 
     /// <summary>Returns the rule with its node names replaced by their names in Ocf.</summary>
     public static Rule WithOcfNodeNames(Rule rule, NodeImport nodes) => rule with
@@ -17,6 +24,7 @@ internal static class RuleImport
         [
             .. rule.Conditions.Select(condition => condition switch
             {
+                // In a rule, the attribute #uname is the node's name.
                 NestedCondition nested => new NestedCondition(WithOcfNodeNames(nested.Rule, nodes)),
                 AttributeCondition { Attribute: "#uname" } comparison when nodes.Find(comparison.Value) is { } node =>
                     comparison with { Value = nodes.NameOf(node) },
@@ -31,6 +39,8 @@ internal static class RuleImport
     /// </summary>
     public static Rule? BanWhereNoneHolds(IEnumerable<Rule> rules)
     {
+        // Join the rules with "or". Negating changes only the conditions, so the score of -INFINITY then applies to
+        // the nodes on which none of the rules holds.
         var anyHolds = new Rule(
             Id: "", Any: true, Score.MinusInfinity, ScoreAttribute: null, Role.Unknown, [.. rules.Select(AsCondition)]);
         return Negate(anyHolds);

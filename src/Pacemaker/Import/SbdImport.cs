@@ -100,6 +100,7 @@ internal sealed class SbdImport(
         if (hasDisk) wait = EstimateMsgwait(device);
         else if (device.IsPoisonPill) wait = device.Timeout;
         else wait = ConsumeWatchdogTimeout() ?? device.Timeout;
+
         var deviceParameters =
             hasDisk ? [new("disk", ChooseDisk(id, parameters))] : parameters.ConsumeAll(["disk", "device"]);
         var timeout = RaiseToMinimum(
@@ -108,6 +109,7 @@ internal sealed class SbdImport(
             ledger.Add(
                 id, ImportImpact.Setup,
                 $"the msgwait of {id} is estimated as {TimeText.Write(wait)}: compare 'timeout' with 'sbd dump'");
+
         // The resource's own parameters take precedence over those from SBD's file.
         var allParameters = deviceParameters.UnionBy(GetWatchdogParameters(), each => each.Key);
         return device with { Timeout = timeout, Parameters = [.. allParameters] };
@@ -155,6 +157,9 @@ internal sealed class SbdImport(
             ? WatchdogTimes.GetMinimumWaitWithWitness(witness, cluster.Timing)
             : tokenMinimum;
         if (wait >= minimum) return wait;
+
+        // The message names the settings that would lower the minimum. Each explanation ends in "a", because the
+        // sentence continues with "shorter 'token'".
         var explanation = minimum > tokenMinimum
             ? "must outlast the wait for the quorum device; a shorter 'timeout' there or a"
             : $"needs at least {WatchdogTimes.LeastTokens} tokens here; a";

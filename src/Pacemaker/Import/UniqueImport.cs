@@ -14,6 +14,8 @@ internal static class UniqueImport
     {
         var max = meta.ConsumeClampedInteger("clone-max", nodeCount, min: 1, UniqueClone.MostInstances);
         var nodeMax = meta.ConsumeClampedInteger("clone-node-max", defaultValue: 1, min: 1, max);
+
+        // Pacemaker allows these options on any clone, but Ocf only on an anonymous one, whose instances are identical.
         foreach (var name in (string[])["notify", "interleave"])
             if (meta.ConsumeBoolean(name, defaultValue: false))
                 meta.AddRemark(name, ImportImpact.Placement, "is left out: only an anonymous clone has it here");

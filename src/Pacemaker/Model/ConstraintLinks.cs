@@ -65,7 +65,10 @@ internal sealed class ConstraintLinks(Func<IEnumerable<string>, List<ModelResour
         [.. resolve(set.Resources).TakeLast(set.Sequential ? 1 : int.MaxValue)];
 }
 
-/// <summary>The action of each of <paramref name="Thens"/> waits for that of all <paramref name="Firsts"/>.</summary>
+/// <summary>
+/// An order between two lists of resources: <paramref name="ThenAction"/> of each resource in <paramref name="Thens"/>
+/// waits for <paramref name="FirstAction"/> of all resources in <paramref name="Firsts"/>.
+/// </summary>
 internal sealed record OrderLink(
     OrderConstraint Order, IReadOnlyList<ModelResource> Firsts, string FirstAction, IReadOnlyList<ModelResource> Thens,
     string ThenAction)

@@ -29,7 +29,10 @@ internal sealed class OrderGraph
         _graph = new DirectedGraph(_vertexCount, _edges);
     }
 
-    /// <summary>For each set of actions that wait for each other: the links of orders that take part in it.</summary>
+    /// <summary>
+    /// The order constraints of each cycle. A cycle is a strongly connected component of the graph: a set of actions
+    /// that all wait for each other.
+    /// </summary>
     public IEnumerable<IReadOnlyList<OrderLink>> Cycles =>
         from edge in _constraintEdges
         where _graph.ComponentOf(edge.From) == _graph.ComponentOf(edge.To)
@@ -100,11 +103,13 @@ internal sealed class OrderGraph
     /// </summary>
     private void AddOrder(OrderLink link)
     {
+        // An order makes the actions of its 'then' resources wait for those of its 'first' resources.
         var firsts = link.Firsts.Where(each => HasAction(each, link.FirstAction)).ToList();
         var thens = link.Thens.Where(each => HasAction(each, link.ThenAction)).Except(firsts).ToList();
         if (firsts is [var onlyFirst] && thens is [var onlyThen]
             && (onlyFirst.IsWithin(onlyThen) || onlyThen.IsWithin(onlyFirst))) return;
-        // A vertex between the two sides keeps the number of edges linear.
+        // Connect the two sides through one extra vertex. Linking each 'first' to each 'then' would take a quadratic
+        // number of edges.
         var junction = _vertexCount++;
         foreach (var first in firsts) _edges.Add((EndVertex(first, link.FirstAction), junction));
         foreach (var then in thens)

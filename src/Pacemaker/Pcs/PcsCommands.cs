@@ -2,7 +2,10 @@ using System.Text.RegularExpressions;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>Applies one command of pcs(8), version 0.9 to 0.12, to a draft, and reports what it cannot apply.</summary>
+/// <summary>
+/// Applies one command of pcs(8), version 0.9 to 0.12, to a draft: the Pacemaker configuration that is being built from
+/// a script of such commands. What cannot be applied is reported as a remark.
+/// </summary>
 internal static partial class PcsCommands
 {
     /// <summary>Applies a command, given as all its words from <c>pcs</c> on.</summary>
@@ -16,6 +19,8 @@ internal static partial class PcsCommands
         var dryRunFlag = flags.Consume("--help") ?? flags.Consume("--simulate");
         if (dryRunFlag is not null) return false;
         var subject = words.Take("a command");
+
+        // What a remark about this command affects. Operation stands for timeouts, monitors, alerts and access.
         var impact = subject.Text switch
         {
             "stonith" => ImportImpact.Fencing,
@@ -23,8 +28,10 @@ internal static partial class PcsCommands
             "acl" or "alert" => ImportImpact.Operation,
             _ => ImportImpact.Placement,
         };
-        if (allWords.Find(word => word.Text.Any(PastedText.IsTypographic) && word.Name != "description")
-            is { } typographicWord)
+        // Text pasted from a document may have curly quotes or long dashes. Only a description may contain them.
+        var typographicWord =
+            allWords.Find(word => word.Text.Any(PastedText.IsTypographic) && word.Name != "description");
+        if (typographicWord is not null)
             throw typographicWord.Fault("this word has a typographic quote or dash; write a plain one");
         try
         {
@@ -64,6 +71,18 @@ internal static partial class PcsCommands
     /// Matches the commands that leave the configuration unchanged, because they only show something or act on the
     /// running cluster. The text has neither the leading <c>pcs</c> nor flags.
     /// </summary>
+    /// <remarks>
+    /// The alternatives, in order:
+    /// <list type="number">
+    /// <item>At most one word, such as <c>resource</c>.</item>
+    /// <item>A command such as <c>status</c>. <c>host auth</c> counts only if it gives no address.</item>
+    /// <item>A listing, such as <c>constraint order</c> or <c>resource show</c>. The lookaheads exclude
+    /// <c>config update</c>, and a resource that is named like a verb: <c>constraint location list prefers n1</c>.
+    /// </item>
+    /// <item>An action on a resource or fence device, such as <c>resource cleanup</c>.</item>
+    /// <item>An action on the whole cluster or on booth, such as <c>cluster start</c>.</item>
+    /// </list>
+    /// </remarks>
     [GeneratedRegex(
         """
         ^( \w*$ | (status|pcsd|client|qdevice|host\ auth(?!.*addr=)|config\ backup|quorum\ expected-votes)\b

@@ -9,8 +9,14 @@ namespace Ocf.Pacemaker;
 /// also a text that has only some of the sections.
 /// </summary>
 /// <remarks>
-/// The text is a tree of lines of the form <c>LABEL: REST</c>. <c>Consume</c> returns the child lines with the given
-/// labels and marks them as read, so that the lines that remain unread can be reported to the user.
+/// The text is a tree of indented lines of the form <c>LABEL: REST</c>. Of a line, <c>Label</c> and <c>Rest</c> are
+/// these two parts, and <c>Whole</c> is all its text. <c>Consume</c> returns the child lines with the given labels, and
+/// marks them as read. The lines that remain unread are reported to the user in remarks, each with an
+/// <see cref="ImportImpact"/> (such as <c>Placement</c>, <c>Quorum</c> or <c>Setup</c>) that says what it may affect.
+/// <para>
+/// The readers add XML to a draft of the CIB. <c>word.WithText(text)</c> makes a word with other text at the same
+/// position, so that error messages point to the right line.
+/// </para>
 /// </remarks>
 internal sealed partial class PcsConfig
 {
@@ -23,6 +29,7 @@ internal sealed partial class PcsConfig
     /// <summary>Whether the text has resources or location constraints in the layout of <c>pcs config</c>.</summary>
     public static bool IsPartialOutput(string text) => PartialOutputPattern().IsMatch(text);
 
+    /// <summary>Parses the text, and returns the CIB that it describes.</summary>
     /// <exception cref="CibFault">A line is of a known kind, and has a mistake.</exception>
     public static CibText Read(string text, CorosyncFile? corosync)
     {
@@ -42,6 +49,7 @@ internal sealed partial class PcsConfig
         var draft = reader._draft;
         if (reader._clusterName is { Text: not "" } name)
             draft.GetOrAddDefaultSet("crm_config", name).SetPairs(name.WithText($"cluster-name={name.Text}"));
+        // The text may also contain pasted pcs commands. They are not applied, so warn about each.
         var commandLines =
             PastedText.Lines(text).Index().Where(line => PcsScript.Recognizes(line.Item, includeCommented: true));
         foreach (var (index, _) in commandLines)
@@ -77,15 +85,18 @@ internal sealed partial class PcsConfig
             : null,
     };
 
+    /// <summary>Adds a remark for each line below the parent that no reader has consumed.</summary>
     private void ReportUnread(PcsLine parent, ImportImpact impact)
     {
         foreach (var line in parent.Children)
+        {
             if (line.IsRead) ReportUnread(line, impact);
             else
                 _draft.AddRemark(
                     line.Whole, impact,
                     $"this line{(line.Children is [] ? "" : ", with those below it,")} is left out: it is not "
                     + "understood here; restore its indentation, or use the output of 'pcs cluster cib'");
+        }
     }
 
     /// <summary>
@@ -105,8 +116,8 @@ internal sealed partial class PcsConfig
     }
 
     /// <summary>
-    /// Whether the element names a node attribute that needs a definition, as one that begins with '#' does not. A
-    /// rule's expression names it in <c>attribute</c>, and a colocation in <c>node-attribute</c>.
+    /// Whether the element names a node attribute that is not built in. Built-in ones begin with '#'. A rule's
+    /// expression has the name in <c>attribute</c>, and a colocation has it in <c>node-attribute</c>.
     /// </summary>
     private static bool UsesCustomAttribute(XElement element)
     {
@@ -116,6 +127,7 @@ internal sealed partial class PcsConfig
 
     private void ReadNodes(PcsLine section)
     {
+        // The node names follow the heading on its own line, or stand on the lines below it, which have no label.
         var lines = section.Consume("").Prepend(section);
         foreach (var name in lines.SelectMany(line => line.SplitWords().TakeAll(_ => true)))
         {
@@ -123,6 +135,7 @@ internal sealed partial class PcsConfig
             var isFirstName = !section.IsRead;
             if (section.Label == "Pacemaker Nodes" && isFirstName) _draft.Section("nodes").RemoveNodes();
             section.IsRead = true;
+            // Setup holds what would be in corosync.conf. The output has no addresses, so the node's entry is empty.
             _draft.Setup.Nodes[name.Text] = [];
             _draft.GetOrAddNode(name);
         }
@@ -173,6 +186,7 @@ internal sealed partial class PcsConfig
             // The text is "ID" or "ID (NAME=VALUE)".
             var parts = line.Rest.Text.Split(" (", 2);
             var element = line.Rest.Element(kind, ("id", parts[0]));
+            // Set NAME=VALUE, without its closing parenthesis, as an attribute of the element.
             if (parts is [_, [.. var option, ')']]) line.Rest.WithText(option).SetOn(element);
             foreach (var each in line.Consume("Path", "Value"))
                 element.SetAttributeValue(each.Label.ToLowerInvariant(), each.Rest.Text);
@@ -190,6 +204,7 @@ internal sealed partial class PcsConfig
 
     private void ReadProperties(PcsLine section)
     {
+        // A heading with text after it names a set of properties. A bare heading stands for the default set.
         if (section.Rest.Text == "")
             _draft.GetOrAddDefaultSet("crm_config", section.Whole).SetPairs(section.ConsumeSettings());
         else _draft.Section("crm_config").Add(PcsConfigResources.ReadAttributeSet(section, "cluster_property_set"));
@@ -197,6 +212,7 @@ internal sealed partial class PcsConfig
 
     private void ReadTags(PcsLine section)
     {
+        // A tag is a line with only its id, and each line below it is the id of a tagged resource.
         foreach (var line in section.Consume(each => each is { Label: "", Children: [_, ..] }))
         {
             var tag = _draft.Add(_draft.Section("tags"), line.Whole.Element("tag", ("id", line.Whole.Text)));
@@ -219,7 +235,8 @@ internal sealed partial class PcsConfig
             }
         }
 
-        if (section.Children.Exists(line => line.Children.Count > 0))
+        var hasQuorumSettings = section.Children.Exists(line => line.Children.Count > 0);
+        if (hasQuorumSettings)
             _draft.AddRemark(section.Whole, Cosmetic, "the token is Corosync's default, unless corosync.conf is given");
     }
 

@@ -7,9 +7,14 @@ namespace Ocf.Pacemaker;
 /// The new one has sentences such as <c>resource 'a' with resource 'b'</c>, with the options on the line below.
 /// </summary>
 /// <remarks>
+/// For example, below the heading "Colocation Constraints:", the line <c>resource 'a' with resource 'b'</c> becomes the
+/// element <c>rsc_colocation</c> with the attributes <c>rsc="a"</c> and <c>with-rsc="b"</c>.
+/// <para>
 /// A line has the form <c>LABEL: REST</c>, where the label may be missing, and its children are the lines that are
 /// indented below it. <c>Consume</c> returns the children with certain labels and marks them as read, so that the
 /// remaining lines can be reported. A <c>Take…</c> method consumes the next word of a line if it fits.
+/// <c>line.Whole.Element</c> creates an XML element that stems from the line.
+/// </para>
 /// </remarks>
 /// <param name="draft">Receives the constraints.</param>
 /// <param name="kind">The CIB element name of the section's constraints.</param>
@@ -61,7 +66,7 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
         var expression = line.Children.Exists(each => each.Label == "Date Spec")
             ? line.Whole.Element("date_expression", ("operation", "date_spec"))
             : words.TakeExpression();
-        // The id after 'to duration' belongs to the expression.
+        // In "in_range START to duration (id:ID)", the id belongs to the expression, so remove it from the child.
         expression.Elements().Attributes("id").Remove();
         foreach (var each in line.Consume("Date Spec", "Duration"))
             ApplyOptions(
@@ -159,7 +164,7 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
         return location;
     }
 
-    /// <summary>The old layout lists the locations of a resource below it.</summary>
+    /// <summary>Reads the location constraints of one resource, which the old layout lists below its name.</summary>
     private void ReadLocations(PcsLine resource)
     {
         var resourceAttribute = (resource.Label == "Resource" ? "rsc" : "rsc-pattern", resource.Rest.Text);

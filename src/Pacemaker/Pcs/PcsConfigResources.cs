@@ -29,6 +29,8 @@ internal sealed class PcsConfigResources(PcsDraft draft)
             if (words.Next is not null) throw words.Expected("the end of the line");
             ReadAttributeSets(line, resource);
             foreach (var list in line.Consume("Operations")) ReadOperations(list, resource.GetOrAddChild("operations"));
+
+            // A group, clone or bundle has members. Only a bundle may be empty.
             if (kind == "primitive") continue;
             if (kind == "bundle") ReadContainer(line, resource);
             else if (!line.Children.Exists(child => child.Label is "Resource" or "Group"))
@@ -80,12 +82,15 @@ internal sealed class PcsConfigResources(PcsDraft draft)
     /// </summary>
     private static void ReadOperations(PcsLine list, XElement operations)
     {
-        var lines = list.Consume(_ => true);
-        foreach (var line in list.Rest.Text == "" ? lines : lines.Prepend(list))
+        var childLines = list.Consume(_ => true);
+        var hasOperationAfterLabel = list.Rest.Text != "";
+        var operationLines = hasOperationAfterLabel ? childLines.Prepend(list) : childLines;
+        foreach (var line in operationLines)
         {
             var (name, pairs) = line.ParseNameAndPairs(hasId: true);
 
-            // A block begins with "ACTION: ID". A line of the old layout begins with the action, and has no label.
+            // A block begins with "ACTION: ID", so its label is the action and its name is the id. In the old layout a
+            // line reads "ACTION PAIR... (ID)", so its name is the action.
             var isBlock = line != list && line.Label != "";
             if (isBlock && name is not null) pairs.Add(name.WithText($"id={name.Text}"));
             var action = isBlock ? line.Whole.WithText(line.Label) : name;
@@ -96,10 +101,13 @@ internal sealed class PcsConfigResources(PcsDraft draft)
         }
     }
 
+    /// <summary>Reads a bundle's container engine, network, and port and storage mappings.</summary>
     private static void ReadContainer(PcsLine parent, XElement bundle)
     {
         foreach (var line in parent.Consume("Docker", "Podman", "Rkt", "Network"))
             bundle.Add(ReadElement(line, line.Label.ToLowerInvariant()));
+
+        // Each mapping is a child line without a label, which Consume("") selects.
         foreach (var list in parent.Consume("Port Mapping"))
             bundle.GetOrAddChild("network").Add(list.Consume("").Select(line => ReadElement(line, "port-mapping")));
         foreach (var list in parent.Consume("Storage Mapping"))

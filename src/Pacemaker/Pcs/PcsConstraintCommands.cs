@@ -5,7 +5,9 @@ namespace Ocf.Pacemaker;
 /// <summary>Applies a <c>pcs constraint</c> command to a draft.</summary>
 /// <remarks>
 /// The command is consumed word by word. <c>TakePhrase</c> consumes its keywords if they come next, with '|' between
-/// alternative spellings. A "pair" is a word of the form <c>NAME=VALUE</c>.
+/// alternative spellings. A "pair" is a word of the form <c>NAME=VALUE</c>. The draft is the CIB (Pacemaker's XML
+/// configuration) that the commands build. <c>word.Element(...)</c> creates an XML element that remembers the word as
+/// its position in the source, for error messages.
 /// </remarks>
 internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
 {
@@ -19,9 +21,7 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
     public bool Apply()
     {
         if (words.TakePhrase("remove|delete") || words.TakePhrase("location remove|delete")) RemoveConstraintsById();
-        else if (words.TakePhrase("order remove|delete"))
-            draft.Section("constraints").Elements("rsc_order")
-                .RemoveReferencesTo(words.TakeAll(_ => true).Select(word => word.Text));
+        else if (words.TakePhrase("order remove|delete")) RemoveResourcesFromOrders();
         else if (words.TakePhrase("colocation remove|delete")) RemoveColocation(ReadName(), ReadName());
         else if (words.TakePhrase("rule add")) AddRule(draft.Get(words.TakeName("a constraint"), "rsc_location"));
         else if (words.TakePhrase("location add")) AddLocation(words.TakeName("an id"), TakeTarget());
@@ -37,6 +37,11 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
         var ids = words.TakeAll(_ => true);
         ids.Select(id => draft.Get(id, ConstraintElementNames)).Distinct().Remove();
     }
+
+    /// <summary>Removes the resources that the remaining words name from all order constraints.</summary>
+    private void RemoveResourcesFromOrders() =>
+        draft.Section("constraints").Elements("rsc_order")
+            .RemoveReferencesTo(words.TakeAll(_ => true).Select(word => word.Text));
 
     /// <summary>Adds an order, a colocation or a ticket constraint.</summary>
     private void AddConstraintOfKind(CibWord kind)
@@ -63,6 +68,7 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
         var parts => ("rsc", parts[^1]),
     };
 
+    /// <summary>Applies the rest of <c>location add ID RESOURCE NODE SCORE</c>.</summary>
     private void AddLocation(CibWord id, (string, string) target)
     {
         var node = ReadName();
@@ -85,8 +91,10 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
         foreach (var node in words.TakeAll(_ => true))
         {
             var score = node.IsPair ? node.Value : Infinity;
-            // A second score for the same node replaces the first. The draft lists locations with a pattern under the
-            // empty name, and also lists deleted locations, which have no parent.
+
+            // A second score for the same node replaces the first, so remove the earlier location. The draft indexes
+            // locations by resource id, and those with a pattern under the empty id. That index still holds deleted
+            // locations, which have no parent element.
             var knownLocations = draft.LocationsOf(target.Attribute == "rsc" ? target.Name : "");
             knownLocations
                 .Where(each => each.Parent is not null)
@@ -102,8 +110,8 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
     /// <summary>Parses a rule, which replaces the node and score of the location. Returns the location.</summary>
     private XElement AddRule(XElement location)
     {
-        // The options come first. A quoted rule such as "date-spec hours=9" is one word with an '=' too, but it has a
-        // blank before the '='.
+        // The options (NAME=VALUE) precede the rule. A quoted rule such as "date-spec hours=9" also looks like a pair,
+        // but its name contains a blank.
         var options = words.TakeAll(word => word.IsPair && !word.Name.Contains(' '));
         var rule = words.TakeRule(words.Keyword);
         foreach (var pair in options)
@@ -123,6 +131,7 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
         return location;
     }
 
+    /// <summary>Parses <c>[ACTION] RESOURCE then [ACTION] RESOURCE</c>, and the options that follow.</summary>
     private XElement ParseOrder(CibWord sourceWord)
     {
         var firstAction = words.TakeAction();

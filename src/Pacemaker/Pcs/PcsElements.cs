@@ -3,10 +3,15 @@ using System.Xml.Linq;
 namespace Ocf.Pacemaker;
 
 /// <summary>Helpers that build the CIB elements whose syntax is the same in pcs commands and in pcs output.</summary>
+/// <remarks>
+/// A <see cref="CibStatement"/> is a cursor over the words of one command, and a <c>Take…</c> method consumes words
+/// from it. A "pair" is a word of the form <c>name=value</c>.
+/// </remarks>
 internal static class PcsElements
 {
     public static List<CibWord> TakePairs(this CibStatement words) => words.TakeAll(word => word.IsPair);
 
+    /// <summary>Sets each pair as an XML attribute of the element, and returns the element.</summary>
     public static XElement WithOptions(this XElement element, IEnumerable<CibWord> pairs)
     {
         foreach (var pair in pairs) pair.SetOn(element);
@@ -104,7 +109,8 @@ internal static class PcsElements
             var set = keyword.Element("resource_set");
             var members = words.TakeAll(word => !word.Is("set", "setoptions"));
             if (members.TrueForAll(each => each.IsPair)) throw words.Expected("a resource");
-            // Without options pcs prints no 'setoptions', so the id of the constraint follows that of its last set.
+            // Suppose that the statement ends in "set a b id=s1 id=c1". pcs omits 'setoptions' if the constraint has no
+            // options, so the first id is that of the set, and the second that of the constraint.
             if (members is [.., { IsPair: true, Name: "id" }, { IsPair: true, Name: "id" } constraintId]
                 && words.Next is null)
             {

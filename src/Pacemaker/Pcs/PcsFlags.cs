@@ -36,17 +36,20 @@ internal sealed class PcsFlags
         {
             var word = allWords[i];
             if (word.Is("--")) return ([.. words, .. allWords.Skip(i + 1)], flags);
+            // Join a flag and its value into one word, so that "--group web" becomes "--group=web".
             if (word.Is(FlagsWithValue) && i + 1 < allWords.Count)
             {
                 i++;
                 word = word.WithText($"{word.Text}={allWords[i].Text}");
             }
 
-            // A negative score begins with a dash too.
+            // The first word names the command. A negative score begins with a dash, but is no flag.
             var isPositional = i == 0 || word.Text is not ['-', ..] || CibValue.ParseScore(word.Text) is not null;
-            // In pcs 0.9 these two flags take the pairs that follow, like the keywords of later versions.
-            if (word.Is("--clone", "--master") && words is [_, _, { Text: "create" }, ..])
-                words.Add(word.Slice("--".Length));
+
+            // pcs 0.9 writes "pcs resource create … --clone a=b", where later versions have "clone a=b". Such a flag
+            // becomes the positional keyword, so that the options after it stay attached to it.
+            var isKeywordFlag = word.Is("--clone", "--master") && words is [_, _, { Text: "create" }, ..];
+            if (isKeywordFlag) words.Add(word.Slice("--".Length));
             else if (isPositional) words.Add(word);
             else if (!IgnoredFlags.Contains(word.Name)) flags.Unconsumed.Add(word);
         }

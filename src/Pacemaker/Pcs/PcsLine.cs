@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 namespace Ocf.Pacemaker;
 
 /// <summary>A line of <c>pcs config</c>, as <c>LABEL: REST</c>, with the lines that are indented below it.</summary>
+/// <remarks>A <see cref="CibWord"/> is any span of the text, even a whole line, with its position for errors.</remarks>
 internal sealed partial class PcsLine
 {
     private const int MaxDepth = 32;
@@ -40,14 +41,14 @@ internal sealed partial class PcsLine
         var ancestors = new Stack<PcsLine>();
         foreach (var line in PcsWrapping.Join(text, reportAssumption).Select(each => new PcsLine(each)))
         {
-            var isResource = line.Label is "Group" or "Clone" or "Master" or "Bundle"
-                || (line.Label == "Resource" && line.Rest.Text.Contains("(class=", StringComparison.Ordinal));
             if (isHeading(line))
             {
                 BeginSection(line);
                 continue;
             }
 
+            var isResource = line.Label is "Group" or "Clone" or "Master" or "Bundle"
+                || (line.Label == "Resource" && line.Rest.Text.Contains("(class=", StringComparison.Ordinal));
             // The output of 'pcs resource config' has no heading. Invent one if the text begins without a heading, or
             // if a resource appears in a section that cannot hold it.
             var needsHeading = ancestors.Count == 0
@@ -136,6 +137,7 @@ internal sealed partial class PcsLine
         {
             var withoutId = new PcsLine(line.Whole.WithText(PairIdPattern().Replace(line.Whole.Text, "")));
             pairs.AddRange(withoutId.ParseNameAndPairs().Pairs);
+            // Further pairs may be indented below this line.
             pairs.AddRange(line.ConsumePairs());
         }
 
@@ -148,6 +150,7 @@ internal sealed partial class PcsLine
         var settings = Consume(IsSetting).Select(child => child.Whole.WithText($"{child.Label}={child.Rest.Text}"));
         return [.. settings, .. ConsumePairs()];
 
+        // A setting has a one-word label, a value and no children. "Model" labels a quorum device's model instead.
         static bool IsSetting(PcsLine line) =>
             line is { Label: not ("" or "Model"), Children: [], Rest.Text: not "" } && !line.Label.Contains(' ');
     }

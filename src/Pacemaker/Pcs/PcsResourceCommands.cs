@@ -118,13 +118,15 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         var lacksMonitor = operations.Elements().All(each => each.AttributeText("name") != "monitor");
         if (lacksMonitor) operations.Add(id.Element("op", ("name", "monitor"), ("interval", "60s")));
         if (!usesDefaultOperations) return;
-        // pcs would add operations to this resource, so the doctor's checks of its operations must skip it. The list of
-        // skipped checks is still empty for the first such resource, so the assumption is reported only once.
+        // The real pcs would add the agent's advised operations, which are unknown here. Tell the user so, but only for
+        // the first such resource, at which SkippedChecks is still empty.
         if (draft.SkippedChecks.Count == 0)
             draft.AddAssumption(
                 id, ImportImpact.Operation,
                 "pcs adds the operations that each agent advises. Here a missing monitor runs every 60s, and missing "
                 + "timeouts are the defaults; 'pcs cluster cib' has the real ones");
+
+        // 'ocf doctor' must not complain about timeouts, or about monitors, that pcs would have filled in.
         draft.SkippedChecks.Add((id, ShortTimeout.Check.Kind));
         if (!lacksMonitor) return;
         draft.SkippedChecks.Add((id, UnwatchedRole.Check.Kind));
@@ -188,9 +190,7 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
     }
 
     /// <summary>
-    /// Sets a meta attribute of the named resources from <c>NAME=VALUE</c>. An empty value removes the attribute, also
-    /// from the clone or bundle around the resource and from the resource inside a clone or bundle. <c>is-managed</c>
-    /// is removed from all ancestors and descendants.
+    /// Sets a meta attribute of the named resources from <c>NAME=VALUE</c>. An empty value removes the attribute.
     /// </summary>
     private void SetOrRemoveMetaAttribute(string setting)
     {
@@ -203,6 +203,8 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
                 continue;
             }
 
+            // Remove the attribute from the resource, from the clone or bundle around it, and from the resource that it
+            // wraps. 'is-managed' is removed from all ancestors and descendants.
             var related = resource.AncestorsAndSelf().Concat(resource.Descendants()).Where(each =>
                 each == resource || pair.Name == "is-managed" || Wraps(each, resource) || Wraps(resource, each));
             related.Elements(MetaAttributes).ToList().ForEach(set => set.SetPairs(pair));
@@ -303,6 +305,7 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         foreach (var reference in draft.Section("constraints").Elements()
             .SelectMany(ClusterFiles.GetResourceReferences))
             if (reference.Value == inner.AttributeText("id")) reference.Value = clone.AttributeText("id");
+        // The draft also indexes the location constraints by resource, so list them under the clone too.
         draft.LocationsOf(clone.AttributeText("id")).AddRange(draft.LocationsOf(inner.AttributeText("id")));
     }
 

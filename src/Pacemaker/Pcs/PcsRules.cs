@@ -3,7 +3,14 @@ using System.Xml.Linq;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>Parses rules in the syntax of pcs(8) into CIB elements.</summary>
+/// <summary>
+/// Parses rules in the syntax of pcs(8) into elements of the CIB, Pacemaker's XML configuration. For example,
+/// <c>#uname eq n1 and defined ping</c> becomes a <c>rule</c> element with two <c>expression</c> children.
+/// </summary>
+/// <remarks>
+/// A <c>CibStatement</c> is a cursor over the words of a command, and its <c>Take…</c> methods consume words. A word's
+/// <c>Element</c> method creates an XML element with the given attributes.
+/// </remarks>
 internal static partial class PcsRules
 {
     private const int MaxDepth = 16;

@@ -3,8 +3,14 @@ using System.Xml.Linq;
 namespace Ocf.Pacemaker;
 
 /// <summary>
-/// Applies the pcs commands for properties, defaults, node attributes, fencing levels, tags and alerts to a draft.
+/// Applies one pcs command for properties, defaults, node attributes, fencing levels, tags or alerts to a draft of
+/// Pacemaker's XML configuration (the CIB).
 /// </summary>
+/// <remarks>
+/// In <c>pcs node standby n1</c>, the "subject" is <c>node</c>, and <c>words</c> holds <c>standby n1</c>. A "pair" is a
+/// word of the form <c>NAME=VALUE</c>. As in pcs, a pair with an empty value removes the setting. New words and XML
+/// elements are made from an existing word, such as <c>words.Keyword</c>, so that errors can point at its position.
+/// </remarks>
 internal sealed class PcsSettingCommands(CibStatement words, PcsFlags flags, PcsDraft draft)
 {
     private const string Attributes = "instance_attributes";
@@ -37,7 +43,7 @@ internal sealed class PcsSettingCommands(CibStatement words, PcsFlags flags, Pcs
 
         return true;
 
-        // Consumes the phrase if the command has one of the subjects and continues with that phrase.
+        // Consumes the phrase if the command has one of the subjects, separated by '|', and continues with that phrase.
         bool MatchCommand(string subjects, string phrase) =>
             subjects.Split('|').Contains(subject) && words.TakePhrase(phrase);
     }
@@ -54,6 +60,10 @@ internal sealed class PcsSettingCommands(CibStatement words, PcsFlags flags, Pcs
         else draft.GetOrAddDefaultSet("crm_config", words.Keyword).SetPairs(pairs);
     }
 
+    /// <summary>
+    /// Applies one of three forms: <c>set create</c> adds a set of defaults, <c>set update</c> changes a named set, and
+    /// the plain form changes the section's default set.
+    /// </summary>
     private void SetDefaults(string section)
     {
         var isNew = words.TakePhrase("set create");
@@ -61,19 +71,26 @@ internal sealed class PcsSettingCommands(CibStatement words, PcsFlags flags, Pcs
         if (isNew) set = words.ParseOptions(words.Keyword.Element("meta_attributes"));
         else if (words.TakePhrase("set update")) set = draft.Get(words.TakeName("a set"), "meta_attributes");
         else set = draft.GetOrAddDefaultSet(section, words.Keyword);
+        // Skip the optional keyword before the pairs.
         words.TakeKeyword("update", "meta");
         set.SetPairs(words.TakePairs());
         if (!isNew) return;
+
+        // A new set may end with a rule that limits where it applies, and has yet to be added to the draft.
         if (words.TakeKeyword("rule") is { } keyword)
             set.AddFirst(words.TakeRule(keyword).WithOptions([keyword.WithText("score=INFINITY")]));
         draft.Add(draft.Section(section), set, $"{section}-meta_attributes");
     }
 
-    /// <summary>Adds a fencing level. <paramref name="target"/> is a node name, or a kind and a value.</summary>
+    /// <summary>
+    /// Adds a fencing level. <paramref name="target"/> is the target word split at '%': either a node name alone, or a
+    /// kind and a value, as in <c>regexp%web.*</c>.
+    /// </summary>
     private void AddFencingLevel(CibWord index, string[] target)
     {
         CibWord[] devices = [words.TakeName("a fence device"), .. words.TakeAll(word => !word.IsPair)];
-        var level = PcsElements.CreateFencingLevel(index, target is [var kind, _] ? kind : "node", target[^1], devices);
+        var targetKind = target is [var kind, _] ? kind : "node";
+        var level = PcsElements.CreateFencingLevel(index, targetKind, target[^1], devices);
         draft.Section("fencing-topology").Add(words.ParseOptions(level, "id"));
     }
 
@@ -91,6 +108,8 @@ internal sealed class PcsSettingCommands(CibStatement words, PcsFlags flags, Pcs
         var element = words.ParseOptions(words.Keyword.Element(kind));
         while (words.TakeKeyword("options", "meta") is { } list)
             element.SetPairsIn(list.Is("meta") ? "meta_attributes" : Attributes, words.TakePairs());
-        draft.Add(parent, element, $"{parent.AttributeText("id")}-{kind}".TrimStart('-'));
+        // The section of alerts has no id, so this gives "alert" for an alert, and "ID-recipient" for a recipient.
+        var idPrefix = $"{parent.AttributeText("id")}-{kind}".TrimStart('-');
+        draft.Add(parent, element, idPrefix);
     }
 }

@@ -6,11 +6,15 @@ namespace Ocf.Pacemaker;
 /// Collects the settings for Corosync, SBD and Booth from pcs commands or output, and generates their configuration
 /// files.
 /// </summary>
+/// <remarks>
+/// An <see cref="ImpliedFile"/> is a file that pcs would write. A <see cref="CibWord"/> is a word of the input, often a
+/// <c>NAME=VALUE</c> pair, with its position. Each generated line remembers a word, so that errors point to the input.
+/// </remarks>
 internal sealed class PcsSetup
 {
     private readonly List<(string Section, CibWord Pair)> _settings = [];
 
-    /// <summary>The nodes that the text lists, with the addresses that it gives them.</summary>
+    /// <summary>The nodes that the input lists, each with its addresses.</summary>
     public Dictionary<string, List<string>> Nodes { get; } = new(StringComparer.Ordinal);
 
     public ImpliedFile Sbd { get; } = new();
@@ -30,13 +34,17 @@ internal sealed class PcsSetup
         }
     }
 
-    /// <summary>Generates <c>corosync.conf</c>. The file is empty if the text has no Corosync settings.</summary>
+    /// <summary>
+    /// Generates <c>corosync.conf</c> for the CIB's node elements <paramref name="members"/>. The file is empty if the
+    /// input has no Corosync settings.
+    /// </summary>
     public ImpliedFile BuildCorosyncFile(IEnumerable<XElement> members)
     {
         var file = new ImpliedFile();
         var nodes = members.Select(CibWord.SourceOf).ToList();
         if (_settings is not [var (_, first), ..]) return file;
-        // pcs adds auto_tie_breaker and two_node by itself, and does not print two_node.
+        // pcs adds auto_tie_breaker and two_node by itself, and does not print two_node. These added settings have no
+        // word in the input, so they borrow the position of the first setting. The section "device" is a quorum device.
         var hasTieBreaker =
             _settings.Exists(each => each.Section == "device" || each.Pair.Text == "auto_tie_breaker=1");
         if (!hasTieBreaker)
@@ -51,7 +59,8 @@ internal sealed class PcsSetup
         {
             var nodeSettings =
                 Nodes.GetValueOrDefault(node.Text, []).Select((address, ring) => $"ring{ring}_addr={address}");
-            // Only a setup command implies the node ids. A printed list of nodes is sorted by name.
+            // Only a setup command gives addresses, and only its order of nodes implies their ids. A list of nodes that
+            // pcs has printed is sorted by name instead.
             if (nodeSettings.Any()) nodeSettings = nodeSettings.Append($"nodeid={index + 1}");
             WriteSection("node", [.. nodeSettings.Prepend($"name={node.Text}").Select(node.WithText)]);
         }

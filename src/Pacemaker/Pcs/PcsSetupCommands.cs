@@ -2,8 +2,10 @@ namespace Ocf.Pacemaker;
 
 /// <summary>Applies the pcs commands that add nodes, or configure Corosync, SBD or Booth, to a draft.</summary>
 /// <remarks>
-/// The command is consumed word by word. A "pair" is a word of the form <c>NAME=VALUE</c>. The results go into the
-/// draft's <see cref="PcsSetup"/>, which collects the content of corosync.conf and of the files of SBD and Booth.
+/// The "draft" is the configuration that the commands of a pcs script build up. A command is consumed word by word. A
+/// "pair" is a word of the form <c>NAME=VALUE</c>. <c>word.WithText</c> makes a new word at the same position in the
+/// script, so that error messages point there. The results go into the draft's <see cref="PcsSetup"/>, which collects
+/// the content of corosync.conf and of the files of SBD and Booth.
 /// </remarks>
 internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDraft draft)
 {
@@ -95,6 +97,7 @@ internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDr
         remote.SetPairsIn("instance_attributes", address.WithText($"server={address.Text}"));
     }
 
+    /// <summary>Parses <c>PAIR... model net PAIR... heuristics PAIR...</c>, in which each part is optional.</summary>
     private void SetQuorumDevice()
     {
         _setup.Set("device", words.TakePairs());
@@ -105,6 +108,7 @@ internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDr
         }
     }
 
+    /// <summary>Translates the <c>device</c>, <c>watchdog</c> and other pairs into the variables of SBD.</summary>
     private void EnableSbd(List<CibWord> pairs)
     {
         var disks = pairs.FindAll(each => each.Name == "device");

@@ -34,6 +34,7 @@ internal static partial class PcsWrapping
         var indents = new Stack<int>();
         foreach (var (index, line) in PastedText.WithoutPrompts(text).Split('\n').Index())
         {
+            // Columns count from 1. A CibWord is a text with its position, and here holds a whole physical line.
             var column = line.Length - line.TrimStart().Length + 1;
             var word = new CibWord(line.Trim(), index + 1, column, UnquotedLength: int.MaxValue);
             var isContinuation = lines is [.., [var first, ..]] && IsIndentedAsContinuation(word, first, indents);
@@ -63,7 +64,8 @@ internal static partial class PcsWrapping
 
     /// <summary>
     /// Whether a physical line is indented as a continuation of the line that begins with <paramref name="first"/>.
-    /// That line must itself be indented by two columns, or else four columns could also be the step to a child.
+    /// That line must itself be two columns deeper than its parent. Otherwise the text is not indented in steps of two,
+    /// and four more columns could also mean a child line.
     /// </summary>
     private static bool IsIndentedAsContinuation(CibWord part, CibWord first, Stack<int> indents)
     {

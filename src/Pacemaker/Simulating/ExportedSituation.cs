@@ -40,20 +40,28 @@ internal static class ExportedSituation
         var situation = ClusterDescription.CreateIdleSituation(configuration, NodeSet.Empty);
 
         // The cluster's option has one number for each of the Fields, in their order.
-        foreach (var (each, number) in Fields.Zip(FindNumbers(ClusterProperty) ?? []))
-            situation = each.With(situation, number);
+        foreach (var (clusterField, number) in Fields.Zip(FindNumbers(ClusterProperty) ?? []))
+            situation = clusterField.With(situation, number);
         var scores = FillTableAndReadScores(configuration, situation, FindNumbers);
 
-        // The export is assembled from two requests to the node, so a group created between them has no option. It gets
-        // defaults, in the order of the field constants: no preferred node, no bans, no last target and no lock.
+        // The export is assembled from two requests to the node, so a group created between them has no option.
         var groupFields = configuration.Groups
-            .Select(group => FindNumbers(GetPropertyName(group))
-                ?? [Encode(group.Started), Encode(group.IsLookedAfter), None, 0, None, 0, None, group.StartedMembers])
+            .Select(group => FindNumbers(GetPropertyName(group)) ??
+            [
+                Encode(group.Started), // IsWantedField
+                Encode(group.IsLookedAfter), // IsManagedField
+                None, // PreferredField
+                0, // BannedField
+                None, // LastTargetField
+                0, // IsLockedField
+                None, // LockedNodeField
+                group.StartedMembers, // EnabledMembersField
+            ])
             .ToList();
+        var detachedNodes = DecodeNodes(situation, FindNumbers(DetachedProperty)?[0] ?? 0);
         return situation with
         {
-            Detached = ReadDetached(
-                configuration, DecodeNodes(situation, FindNumbers(DetachedProperty)?[0] ?? 0), FindNumbers),
+            Detached = ReadDetached(configuration, detachedNodes, FindNumbers),
             IsWanted = groupFields.ConvertAll(each => each[IsWantedField] != 0),
             EnabledMemberCounts =
             [
@@ -70,6 +78,7 @@ internal static class ExportedSituation
                    where each.Item[IsLockedField] != 0
                    select new PlacementLock(each.Index, NodeOf(each.Item[LockedNodeField])),
             ],
+            // The facts of a node are its attributes, each in an option whose name has that node's prefix.
             Facts = NodeSet.FirstNodes(configuration.Nodes.Count)
                 .Select(node => ValuesWithPrefix(GetAttributePrefix(node))),
             PromotionScores = scores, Tickets = [.. input.Tickets.Where(each => each.Granted)], Date = input.Now,
@@ -87,7 +96,10 @@ internal static class ExportedSituation
         ];
     }
 
-    /// <summary>Fills the situation's table, and returns the promotion scores by resource and node.</summary>
+    /// <summary>
+    /// Fills the situation's table, which has the status of each resource on each member. Returns the promotion scores
+    /// by resource and node, which are stored in the same options.
+    /// </summary>
     private static int?[,] FillTableAndReadScores(
         ClusterConfiguration configuration, Situation situation, Func<string, long[]?> findOptionNumbers)
     {
@@ -108,12 +120,14 @@ internal static class ExportedSituation
         return scores;
     }
 
+    /// <summary>Rebuilds the record of each detached node, with the states in which it left its resources.</summary>
     private static DetachedNodes ReadDetached(
         ClusterConfiguration cluster, NodeSet nodes, Func<string, long[]?> findOptionNumbers)
     {
         return new(nodes, nodes.Select(
             node => new DetachRecord(new(node, Incarnation: 0, IsDetached: true), [.. InstancesOn(node)])));
 
+        // The state is the first number of a resource's option. A resource without an option is left out.
         IEnumerable<InstanceState> InstancesOn(NodeId node) =>
             from resource in cluster.Resources
             from state in findOptionNumbers(GetPropertyName(resource, node))?.Take(1) ?? []

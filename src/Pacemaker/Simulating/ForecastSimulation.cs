@@ -30,7 +30,7 @@ internal static class ForecastSimulation
         if (!current.Members.Contains(node)) return;
         var reply = new AgentReply(Id: 0, AgentOutcome.Exited, exitCode, Reason: "");
         var status = current.Table[node, resource];
-        // StatusAfter recognizes a probe by the fact that the resource is not known to run.
+        // A probe is recognized by the fact that the resource is not known to run.
         if (isProbe) status = status with { State = ResourceState.Unknown };
         current.Table.Set(node, resource, StatusAfter(current.Configuration, resource, status, action, reply));
     }
@@ -53,6 +53,8 @@ internal static class ForecastSimulation
         var isPromoted = resource.IsPromotable && action == AgentAction.Monitor
             && (AgentVerdict.IsPromoted(reply) || AgentVerdict.Exited(reply, AgentVerdict.FailedPromoted));
         var foundState = isPromoted ? ResourceState.Promoted : ResourceState.Started;
+
+        // A success: a monitor finds the resource in an acceptable role, or another action exits with zero.
         if (isFoundRunning)
         {
             // The role is wrong only if the resource was known to run in the other role, and may not switch by itself.
@@ -74,13 +76,16 @@ internal static class ForecastSimulation
             return WithStateAndBan(AgentVerdict.IsAbsent(reply) ? ResourceState.Stopped : ResourceState.Failed);
         }
 
+        // A failure that on-fail ignores leaves a monitored resource as it is, and counts a start as successful.
         var onFail = AgentVerdict.After(action, resource.OnFail);
         if (onFail == OnFail.Ignore && action == AgentAction.Monitor) return status;
         if (onFail == OnFail.Ignore && action == AgentAction.Start)
             return PlanSimulator.GetStatusAfterSuccess(status, action);
+
+        // A failure that counts.
         var isFatal = action == AgentAction.Start && configuration.Properties.StartFailureIsFatal;
-        // A failed promotion always bans the resource from this node. A fatal start does so unless its exit code has
-        // implied a ban already.
+        // A failed promotion always bans the resource from this node. So does a failed start under
+        // start-failure-is-fatal, unless its exit code has implied a ban already.
         if (action == AgentAction.Promote || (isFatal && ban == ResourceBan.None)) ban = ResourceBan.Here;
         // Demands holds the most severe on-fail response that the failures so far require, other than a plain restart.
         // The OnFail values are ordered by severity.

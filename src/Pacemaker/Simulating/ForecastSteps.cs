@@ -62,6 +62,7 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
         var hasNewLoss = !_knownGone.Contains(gone);
         if (!hasNewLoss) return;
         _knownGone |= gone;
+        // Notify the running instances of each resource. The array has one element per resource.
         for (var i = 0; i < _relatedSetOf.Length; i++) Notify(i, situation.Table.RunningOn(i), "a node is gone");
     }
 
@@ -145,7 +146,8 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
 
         // Number the instances of the clone by their index in a list of slots, each of which holds one node or none.
         // An instance that ran before keeps its slot, which is empty if it has stopped. The list is then padded to the
-        // clone's size, and each newly active node gets the first empty slot.
+        // clone's size, and each newly active node gets the first empty slot. For example, if a clone ran on n1 and n2,
+        // and now runs on n2 and n3, the slots are [n3, n2].
         var nodesByInstance = initialNodes.Select(node => NodeSet.Of(node) & active).ToList();
         while (nodesByInstance.Count < Math.Max(clone.Max, active.Count)) nodesByInstance.Add(NodeSet.Empty);
         foreach (var node in active - initialNodes)

@@ -35,6 +35,7 @@ internal static class AssumedNodes
     /// <returns>Remarks if the nodes were guessed, and otherwise none.</returns>
     public static ImportRemark[] AddTo(XElement configuration, CorosyncFile? corosync)
     {
+        // Added nodes appear nowhere in the text, so they get the position of the text's start.
         var textStart = CibWord.SourceOf(configuration);
         // This sequence is lazy, so it includes the nodes that are added below.
         var nodes = configuration.GetOrAddChild("nodes").Elements();

@@ -72,6 +72,7 @@ internal sealed class CibStatement(IReadOnlyList<CibWord> words)
         return element;
     }
 
+    /// <summary>Consumes the next word, which must be one of the keywords.</summary>
     public CibWord Require(params string[] keywords) =>
         TakeKeyword(keywords) ?? throw Expected($"'{string.Join("' or '", keywords)}'");
 

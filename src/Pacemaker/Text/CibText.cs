@@ -10,6 +10,7 @@ internal sealed class CibText
 {
     public const int MaxLength = 4 << 20;
 
+    // The word of the text from which each line of the XML came, in the order of the lines.
     private readonly List<CibWord> _sourceWords = [];
     private readonly HashSet<int> _guessedLines = [];
 
@@ -35,13 +36,19 @@ internal sealed class CibText
     /// <summary>Remarks on what was left out of the CIB, and what was assumed. They have no file name.</summary>
     public IReadOnlyList<ImportRemark> Remarks { get; }
 
+    /// <summary>The Corosync configuration that the text's commands would write besides the CIB.</summary>
     public ImpliedFile Corosync { get; init; } = new();
 
+    /// <summary>The SBD configuration that the text's commands would write.</summary>
     public ImpliedFile Sbd { get; init; } = new();
 
+    /// <summary>The configuration of the Booth ticket manager that the text's commands would write.</summary>
     public ImpliedFile Booth { get; init; } = new();
 
-    /// <summary>The checks that cannot judge a resource, because pcs would add operations to it.</summary>
+    /// <summary>
+    /// The checks of <c>ocf doctor</c> to skip for each resource, because the real pcs would have added operations that
+    /// are unknown here.
+    /// </summary>
     public HashSet<(CibWord Resource, string Check)> SkippedChecks { get; init; } = [];
 
     /// <summary>

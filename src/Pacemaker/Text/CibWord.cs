@@ -3,7 +3,10 @@ using System.Xml.Linq;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>A word of crmsh or pcs text without its quotes, and its position in that text for error messages.</summary>
+/// <summary>
+/// A word of a Pacemaker configuration in the syntax of crmsh or pcs, which the parsers translate into XML elements of
+/// a CIB. It holds the text without quotes, and the word's position for error messages.
+/// </summary>
 /// <param name="UnquotedLength">
 /// The number of characters before its first quote. It is at least the length of the text if the word had no quotes.
 /// </param>

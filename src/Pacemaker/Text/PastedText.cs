@@ -20,7 +20,8 @@ internal static partial class PastedText
         EscapeSequencePattern().Replace(text, "").Split(["\r\n", "\n", "\r"], StringSplitOptions.None);
 
     /// <summary>
-    /// Blanks the lines that have a prompt. This is for command output, in which such lines carry no information.
+    /// Blanks the lines that have a prompt, and replaces non-breaking spaces. This is for command output, in which the
+    /// lines with a prompt carry no information.
     /// </summary>
     public static string WithoutPrompts(string text) =>
         string.Join(
@@ -41,14 +42,20 @@ internal static partial class PastedText
         return padding + XmlDeclarationPattern().Replace(xml, "");
     }
 
-    /// <exception cref="CibFault">XML cannot hold one of the characters.</exception>
+    /// <summary>Checks that XML can hold every character of the lines.</summary>
+    /// <exception cref="CibFault">It cannot hold one. The exception has the line and column.</exception>
     public static void CheckCharacters(string[] lines)
     {
         foreach (var (index, line) in lines.Index())
+        {
             for (var at = 0; at < line.Length; at++)
+            {
+                // A surrogate pair is one valid character, so skip its second half.
                 if (char.IsSurrogatePair(line, at)) at++;
                 else if (!XmlConvert.IsXmlChar(line[at]))
                     throw new CibFault(index + 1, at + 1, "this is a control character; remove it");
+            }
+        }
     }
 
     /// <summary>Whether it is a curly quote, a double prime or an en dash, which web pages substitute.</summary>
@@ -92,6 +99,7 @@ internal static partial class PastedText
             end = lineStart - 1;
         }
 
+        // The XML's last tag is the last one before those lines. tagEnd is zero if that tag is not closed.
         var lastTagStart = text.AsSpan(0, end).LastIndexOf('<');
         var tagEnd = text.IndexOf('>', lastTagStart) + 1;
         var hasTrailingPrompts =

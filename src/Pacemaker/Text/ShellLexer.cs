@@ -3,23 +3,31 @@ using System.Text.RegularExpressions;
 namespace Ocf.Pacemaker;
 
 /// <summary>Splits a shell script into commands. Their words keep their quotes, and redirections are dropped.</summary>
+/// <remarks>
+/// For example, <c>a 'x y' &gt;log &amp;&amp; b</c> gives two commands. The first has the words <c>a</c> and
+/// <c>'x y'</c>. The second has the word <c>b</c>, and <c>&amp;&amp;</c> as its preceding operator.
+/// </remarks>
 internal static partial class ShellLexer
 {
-    /// <summary>The depth of the current arithmetic command if there is none. No real depth reaches it.</summary>
+    /// <summary>Stands for "outside any <c>(( ))</c>". It is greater than any real depth of parentheses.</summary>
     private const int NotInArithmetic = int.MaxValue;
+
+    /// <summary>The <c>UnquotedLength</c> (characters before the first quote) that marks a word as unquoted.</summary>
+    private const int WhollyUnquoted = int.MaxValue;
 
     /// <summary>The pattern of a command substitution, with one level of parentheses inside.</summary>
     public const string Substitution = @"\$\((?>[^()]+|\([^()]*\))*\)|`[^`]*`";
 
     /// <summary>
-    /// The pattern of a placeholder in a guide, such as <c>&lt;node name&gt;</c>. A shell would read it as two
-    /// redirections.
+    /// The pattern of a placeholder in commands copied from documentation, such as <c>&lt;node name&gt;</c>. It is kept
+    /// as a word, although a shell would read two redirections. It must not end with a blank, or a blank and a digit,
+    /// because <c>&lt;in &gt;out</c> and <c>&lt;in 2&gt;out</c> are real redirections.
     /// </summary>
     public const string Placeholder = @"<\w[\w\x20.-]*(?<!\x20\d?)>";
 
     /// <summary>
-    /// Whether the word is a here-document, which the lexer appends as the last word of its command. Its text starts
-    /// with the line break before the document, as no other word does. It counts as quoted if its delimiter is quoted.
+    /// Whether the word is a here-document, which the lexer appends as the last word of its command. Only such a word
+    /// starts with a line break.
     /// </summary>
     public static bool IsHereDocument(CibWord word) => word.Text is ['\n', ..];
 
@@ -38,19 +46,15 @@ internal static partial class ShellLexer
         for (var offset = 0; offset < text.Length;)
         {
             var match = TokenPattern().Match(text, offset);
-            var token = new CibWord(match.Value, line, offset - lineStart + 1, int.MaxValue);
+            var token = new CibWord(match.Value, line, offset - lineStart + 1, WhollyUnquoted);
             if (!match.Success) throw token.Fault("this quote is not closed, or the text ends with a backslash");
             var tokenEnd = offset + match.Length;
             if (match.Groups["redirection"].Success) redirection = match.Value;
             else if (match.Groups["word"].Success)
             {
+                // A redirection's target is dropped, unless it is the delimiter of a here-document.
                 if (redirection == "") currentCommand.Words.Add(token);
-                else if (redirection is "<<" or "<<-")
-                {
-                    var isDocumentQuoted = token.Text[0] is '"' or '\'' or '\\';
-                    pendingDocument =
-                        new PendingDocument(CreateDocumentEndPattern(token), isDocumentQuoted, currentCommand);
-                }
+                else if (redirection is "<<" or "<<-") pendingDocument = CreatePendingDocument(token, currentCommand);
 
                 redirection = "";
             }
@@ -67,6 +71,8 @@ internal static partial class ShellLexer
                 if (currentCommand.Words.Count > 0 || token.Text != "\n")
                     currentCommand = new ShellCommand(
                         Words: [], token.Text, IsInParentheses: depth > 0, IsArithmetic: depth >= arithmeticDepth);
+
+                // A here-document begins after the line break. Attach it to its command, and continue after its end.
                 if (token.Text == "\n" && pendingDocument is not null)
                 {
                     var terminator = pendingDocument.EndPattern.Match(text, tokenEnd);
@@ -85,6 +91,12 @@ internal static partial class ShellLexer
         return currentCommand.Words.Count > 0 ? [.. commands, currentCommand] : commands;
     }
 
+    private static PendingDocument CreatePendingDocument(CibWord delimiter, ShellCommand command)
+    {
+        var isQuoted = delimiter.Text[0] is '"' or '\'' or '\\';
+        return new PendingDocument(CreateDocumentEndPattern(delimiter), isQuoted, command);
+    }
+
     /// <summary>Moves the offset to <paramref name="end"/>, and counts the lines that it passes.</summary>
     private static void AdvanceTo(int end, string text, ref int offset, ref int line, ref int lineStart)
     {
@@ -97,7 +109,7 @@ internal static partial class ShellLexer
     }
 
     private static CibWord CreateDocumentWord(CibWord lineBreak, string body, bool isQuoted) =>
-        lineBreak with { Text = body, UnquotedLength = isQuoted ? 0 : int.MaxValue };
+        lineBreak with { Text = body, UnquotedLength = isQuoted ? 0 : WhollyUnquoted };
 
     /// <summary>
     /// Appends a here-document to its command as a word, so that pcs commands in it get reported. If the command has no
@@ -143,6 +155,11 @@ internal static partial class ShellLexer
     /// Matches one token: something to skip (blanks, a line continuation or a comment), a redirection, an operator that
     /// ends a command, or a word with its quotes and substitutions.
     /// </summary>
+    /// <remarks>
+    /// A word is a sequence of these parts, in the order of the pattern: a command substitution, a placeholder,
+    /// <c>${variable}</c>, an array assignment <c>=(...)</c>, an escaped character, <c>'text'</c>, <c>$'text'</c>,
+    /// <c>"text"</c>, or any character without a special meaning.
+    /// </remarks>
     [GeneratedRegex(
         $$"""
         \G(?: [^\S\n]+ | \\\n | \#.*

@@ -13,6 +13,14 @@ namespace Ocf.Pacemaker;
 /// it, unlike one inside an <c>if</c>. Whatever is skipped or guessed is reported to the user as a remark, whose
 /// <see cref="ImportImpact"/> is <c>Placement</c> if the imported cluster may behave differently, <c>Setup</c> if the
 /// user must fill in a value, and <c>Cosmetic</c> if it does not matter.
+/// <para>The text passes through these stages:</para>
+/// <list type="number">
+/// <item>A transcript or guide loses its prompts, output and prose, which leaves a script.</item>
+/// <item><see cref="ShellLexer"/> splits the script into commands. Each word is a <see cref="CibWord"/>: a text with
+/// its position.</item>
+/// <item>Loops are unrolled, assignments are recorded, and variables are expanded.</item>
+/// <item>A tool's command goes to <c>apply</c>. The command of any other program is skipped.</item>
+/// </list>
 /// </remarks>
 /// <param name="tools">The names of the programs whose commands are read.</param>
 /// <param name="mayConfigure">Whether another program's command line contains a command of those tools.</param>
@@ -64,7 +72,7 @@ internal sealed partial class ShellScript(
     // then certain. After any other command, such as a query, it is not, because that command may fail.
     private bool _didPreviousCommandChangeConfig;
 
-    /// <summary>Whether it has skipped a program that may change the CIB.</summary>
+    /// <summary>Whether a program was skipped that may change the CIB, which is Pacemaker's configuration.</summary>
     public bool HasSkippedCommands { get; private set; }
 
     /// <summary>Reads the text, and passes each command of a tool to the <c>apply</c> callback.</summary>
@@ -121,10 +129,13 @@ internal sealed partial class ShellScript(
         return string.Join('\n', lines);
 
         // Returns the length of the line's prompt, or zero if it has none.
-        int GetPromptLength(string line) =>
-            isGuide && line.TrimStart() is ['#', .. var rest] && CommandPattern().IsMatch(rest)
-                ? line.Length - rest.Length
-                : PromptPattern().Match(line).Length;
+        int GetPromptLength(string line)
+        {
+            // In a guide, a '#' before a command is root's prompt.
+            if (isGuide && line.TrimStart() is ['#', .. var rest] && CommandPattern().IsMatch(rest))
+                return line.Length - rest.Length;
+            return PromptPattern().Match(line).Length;
+        }
     }
 
     private static bool IsCodeFence(string line) => line is ['`', '`', '`', ..];
@@ -165,10 +176,19 @@ internal sealed partial class ShellScript(
                 // Arithmetic in (( )) is not evaluated, so the variables that it may assign become unknown.
                 words.ForEach(_variables.ForgetNamesIn);
             }
-            else if (IsPipedIntoTool(words, next)) _pipedDocument = words[^1];
-            else if (words is [{ Text: "for" }, ..]) i = UnrollLoop(words, commands, i, loopDepth);
+            else if (IsPipedIntoTool(words, next))
+            {
+                _pipedDocument = words[^1];
+            }
+            else if (words is [{ Text: "for" }, ..])
+            {
+                // Continue after the last command that the loop has consumed.
+                i = UnrollLoop(words, commands, i, loopDepth);
+            }
             else if (words is [{ Text: "exit" } exit, ..] && isCertain && i + 1 < commands.Count)
+            {
                 addRemark(exit, Placement, "the commands behind this 'exit' are read too; remove those not wanted");
+            }
             else if (words is not ([] or [{ Text: "case" }, ..]))
             {
                 // Only a real command is left: not bare keywords such as 'fi', and not the head of a 'case'.
@@ -218,8 +238,8 @@ internal sealed partial class ShellScript(
             list.SelectMany(word => _variables.Expand(word, unknownExpansions)).SelectMany(ExpandRange).ToList();
         // The loop variable stays unknown unless the loop is unrolled below.
         _variables.Set(name.Text, null);
-        // Expand reports all braces as unknown, including the ranges that ExpandRange has just resolved. So ignore
-        // those reports, and instead look for braces and file name wildcards that are still in the values.
+        // _variables.Expand reports every brace expression as unknown, even a range such as {1..3} that ExpandRange has
+        // just resolved. So drop those reports, and instead look for braces and wildcards that remain in the values.
         unknownExpansions.RemoveAll(each => each.Text[0] == '{');
         var hasPattern = values.Exists(each => each.AsSpan().ContainsAny("*?{"));
         if (unknownExpansions.Count > 0 || loopDepth == MaxLoopDepth || hasPattern) return index;
@@ -277,11 +297,12 @@ internal sealed partial class ShellScript(
         }
 
         assignments.ForEach(word => _variables.Assign(word, isCertain && !isInSubshell));
+        // The name in an appending assignment, NAME+=VALUE, ends with the plus sign.
         if (!isCertain) _conditionallyAssigned.UnionWith(assignments.Select(word => word.Name.TrimEnd('+')));
         // With the flags -i, -l, -u and -n of 'declare', later assignments compute a number, change the case, or go to
         // another variable. None of that is tracked.
-        if (rawWords.Exists(word => word.Text is ['-', ..] && word.Text.Any("ilun".Contains)))
-            assignments.ForEach(word => _variables.MarkAlwaysUnknown(word.Name));
+        var hasUntrackedFlag = rawWords.Exists(word => word.Text is ['-', ..] && word.Text.Any("ilun".Contains));
+        if (hasUntrackedFlag) assignments.ForEach(word => _variables.MarkAlwaysUnknown(word.Name));
     }
 
     /// <summary>Expands a program's command line, and applies it if the program is a tool.</summary>
@@ -356,9 +377,11 @@ internal sealed partial class ShellScript(
     [GeneratedRegex(@"^[ \t]*(function[ \t]+(?<name>[\w-]+)|(?<name>[\w-]+)[ \t]*\(\))", RegexOptions.Multiline)]
     private static partial Regex FunctionPattern();
 
+    /// <summary>Matches the shell prompt at the start of a transcript's line.</summary>
     [GeneratedRegex(@"^\s*" + PastedText.Prompt + @"(\s+|$)")]
     private static partial Regex PromptPattern();
 
+    /// <summary>Matches the prompt of a line that continues the previous command.</summary>
     [GeneratedRegex("^[>#] ")]
     private static partial Regex ContinuationPromptPattern();
 

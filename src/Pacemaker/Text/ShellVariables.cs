@@ -4,8 +4,9 @@ using System.Text.RegularExpressions;
 namespace Ocf.Pacemaker;
 
 /// <summary>
-/// Expands words by the variables that a script sets itself. What depends on the environment or on the output of a
-/// command is unknown, and stays as it is written.
+/// Tracks the variables of a shell script that configures Pacemaker, and expands the script's words as a shell would.
+/// After <c>IP=10.0.0.1</c>, the word <c>ip=$IP</c> becomes <c>ip=10.0.0.1</c>. The script is never run, so a value
+/// that depends on the environment or on the output of a command is "unknown", and stays as it is written.
 /// </summary>
 internal sealed partial class ShellVariables
 {
@@ -42,7 +43,8 @@ internal sealed partial class ShellVariables
     }
 
     /// <summary>
-    /// Marks each variable that the word names without a '$' as unknown, because it may have been changed.
+    /// Makes each variable unknown that the word names without a '$'. A command that gets a bare name, as in
+    /// <c>read NAME</c>, may change that variable.
     /// </summary>
     public void ForgetNamesIn(CibWord word)
     {
@@ -65,7 +67,8 @@ internal sealed partial class ShellVariables
         var value = Expand(word, unknown, splitsWords: false)[0].Value;
         var isAppend = name != word.Name;
         var isArray = word.Value is ['(', ..];
-        // An assignment that may not run still gives a known value if the variable had no value before, or the same.
+        // An assignment may not run, as in a branch. The value still counts as known if the variable had no value
+        // before, or had the same value.
         var isUnambiguous = isCertain || _values.GetValueOrDefault(name, value) == value;
         var isKnown = unknown is [] && !isAppend && !isArray && isUnambiguous;
         Set(name, isKnown ? value : null);
@@ -124,8 +127,11 @@ internal sealed partial class ShellVariables
     /// </summary>
     public CibWord ExpandDocument(CibWord document, List<CibWord> unknown)
     {
-        // The shell expands nothing in a here-document whose delimiter is quoted.
-        if (document.UnquotedLength == 0) return document;
+        // The shell expands nothing in a here-document whose delimiter is quoted, as in <<'EOF'.
+        var isDelimiterQuoted = document.UnquotedLength == 0;
+        if (isDelimiterQuoted) return document;
+
+        // Track the line of each expansion, so that an unknown one can be reported at its position.
         var line = document.Line;
         var lineCountedTo = 0;
         return document.WithText(ExpansionPattern().Replace(document.Text, match =>

@@ -57,6 +57,8 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
                 current_setting('archive_library') <> '' or current_setting('archive_command') <> ''
             """)[0];
         var isArchiveModeOn = row[0] == "t";
+
+        // Without archive_mode nothing is archived, and without a restore command the archive cannot be read.
         if (!isArchiveModeOn || !CanCheck(options))
         {
             // The archive cannot be probed, so it counts as this database's as soon as archiving is fully configured:
@@ -66,11 +68,12 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
             return;
         }
 
+        // Start a new check if the commands have changed, or if the last check failed long enough ago.
         var settings = string.Join('\n', options.RestoreCommand, options.BackupCommand);
         var isRetryDue = _check is { IsFaulted: true } && _sinceCheck.Elapsed > RetryDelay;
         if (settings != _checkedSettings || isRetryDue)
         {
-            Dispose();
+            Dispose(); // Cancels the previous check.
             _cancellation = new CancellationTokenSource();
             var jobSteps = new DataJobSteps(paths, server, _cancellation.Token);
             _check = Background.Run(() => Check(options, record, jobSteps), wake);
@@ -142,7 +145,8 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
         var control = ControlFile.Read(paths);
         var history =
             new WalFolder(paths.Wal).ReadHistoryUpTo(new WalPosition(record.Timeline, control.Checkpoint.Lsn));
-        // NamesBefore leaves out the last timeline of a history. So append the current timeline's end once more.
+        // NamesBefore lists the files of all timelines but the last. The current timeline is needed too, so append its
+        // end once more, as a dummy last timeline.
         var extendedHistory = new TimelineHistory([.. history.Ends, history.End]);
         var segments =
             ArchivedRange.NamesBefore(extendedHistory, control.SegmentSize).Where(WalFolder.IsSegment)
@@ -196,13 +200,15 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
         var isLarger = false;
         try
         {
-            new BaseBackups(paths, options, jobSteps)
-                .Fetch(new BaseBackup(DatabaseGoal.Latest), staged, ownBytes, bytes =>
+            // The fetch calls this with the bytes fetched so far, and is aborted if the result is true.
+            bool CheckTooLarge(long fetchedBytes)
             {
-                // Returning true aborts the fetch.
-                isLarger |= bytes > maxSizeFactor * ownBytes;
+                isLarger |= fetchedBytes > maxSizeFactor * ownBytes;
                 return isLarger;
-            });
+            }
+
+            new BaseBackups(paths, options, jobSteps)
+                .Fetch(new BaseBackup(DatabaseGoal.Latest), staged, ownBytes, CheckTooLarge);
             return ControlFile.Read(paths with { Data = staged.Data }).System != systemIdentifier;
         }
         catch (IOException)

@@ -17,7 +17,7 @@ internal static partial class BackupLabel
         return new WalPosition(timeline, WalText.ParseLsn(match.Groups[1].Value));
     }
 
-    /// <summary>Whether the WAL of that history can be replayed on the backup in that folder.</summary>
+    /// <summary>Whether the WAL of the history can be replayed on the backup in the data directory.</summary>
     public static bool IsInHistory(TimelineHistory? history, string data) => HistoryContains(history, ReadStart(data));
 
     /// <summary>

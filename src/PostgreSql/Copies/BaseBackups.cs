@@ -6,7 +6,10 @@ using Ocf.Resources;
 namespace Ocf.PostgreSql;
 
 /// <summary>A base backup to fetch.</summary>
-/// <param name="Time">A time by which the backup has ended, in microseconds since 1970.</param>
+/// <param name="Time">
+/// When the backup ended, in microseconds since 1970. If the operator's command chooses the backup, the latest time at
+/// which the backup may have ended.
+/// </param>
 /// <param name="Label">The backup's name in pgBackRest; empty if the operator's command chooses the backup.</param>
 /// <param name="Bytes">The backup's size; zero if unknown.</param>
 /// <param name="Origin">Where its replay begins; null if that must be read from the fetched data.</param>
@@ -97,6 +100,7 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
                 : $"the backup is of PostgreSQL {version}: take a new one");
         // This throws if the fetched data is not a base backup.
         BackupLabel.ReadStart(staged.Data);
+        // Copy any WAL that came with the backup into the staged WAL folder.
         Directory.CreateDirectory(Path.Combine(staged.Wal, "archive_status"));
         var wal = Path.Combine(staged.Data, "pg_wal");
         if (Disks.IsFolder(wal)) jobSteps.Programs.Run("cp", "-a", $"{wal}/.", staged.Wal);

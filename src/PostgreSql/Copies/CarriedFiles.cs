@@ -8,6 +8,10 @@ namespace Ocf.PostgreSql;
 /// Carries a node's own configuration files over to a new major version. They are kept in the new version's folder
 /// until that version has a data directory to install them in.
 /// </summary>
+/// <remarks>
+/// The holding folder has three parts: <c>data/</c> is later copied into the data directory, <c>rules/</c> into the
+/// configuration folder, and the text of the file <c>settings</c> is inserted into the main configuration file.
+/// </remarks>
 /// <param name="paths">The paths of the new version.</param>
 internal sealed partial class CarriedFiles(ServerPaths paths)
 {
@@ -35,11 +39,13 @@ internal sealed partial class CarriedFiles(ServerPaths paths)
         programs.Run("chmod", $"--reference={source.Paths.Data}", $"{Folder}/data");
         foreach (var entry in source.DataEntries) programs.Run("cp", "-a", entry, $"{Folder}/data");
         if (source.RelativeLogFolder is { } logs) Directory.CreateDirectory(Path.Combine($"{Folder}/data", logs));
+
+        // Adapt the copy of postgresql.auto.conf to the new version and its paths.
         var carried = paths with { Data = $"{Folder}/data" };
         ServerLimits.RemoveNote(carried);
         if (File.Exists(carried.AutoConfig)) ServerFiles.Edit(carried.AutoConfig, text => source.Relocate(text, paths));
 
-        // If both versions use the same configuration file, neither its settings nor its neighbours need copying.
+        // If both versions use the same configuration file, neither its settings nor the files beside it need copying.
         var isShared = source.Paths.Config == paths.Config;
         if (!isShared)
         {
@@ -48,6 +54,8 @@ internal sealed partial class CarriedFiles(ServerPaths paths)
 
         foreach (var (name, file) in source.RuleFiles.Where(each => File.Exists(each.Value)))
             DurableFile.Replace($"{Folder}/rules/{name}", File.ReadAllBytes(file));
+
+        // The settings file marks the collection as complete, so everything else must be on disk before it.
         programs.Run("sync", "--file-system", Folder);
         var settings = isShared ? "" : $"{source.Relocate(source.Settings, paths)}port = {port}\n";
         ServerFiles.WriteIfChanged(SettingsFile, settings);

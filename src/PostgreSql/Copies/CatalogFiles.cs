@@ -58,15 +58,20 @@ internal sealed class CatalogFiles(ServerPaths paths, int pageSize)
     {
         var relation = OidOf(file);
         if (relation >= FirstUserOid) return false;
+        // The rows of these tables do not begin with the OID of an object, so they cannot be checked.
         if (relation is LongStatistics or >= FirstUnpinnedOid) return true;
         using var stream = File.OpenRead(file);
         var page = new byte[pageSize];
         while (stream.ReadAtLeast(page, pageSize, throwOnEndOfStream: false) == pageSize)
         {
-            // Only an index keeps data of its own at the end of a page.
-            var special = BitConverter.ToUInt16(page, SpecialOffset);
-            if (special > 0 && special < pageSize) return true;
-            if (!HasOnlyOidsBelow(relation == LargeObjects ? 0 : FirstUserOid, page)) return false;
+            // Only an index has a "special space" at the end of its pages. It has no rows of its own to check.
+            var specialStart = BitConverter.ToUInt16(page, SpecialOffset);
+            var isIndex = specialStart > 0 && specialStart < pageSize;
+            if (isIndex) return true;
+
+            // No OID is below zero, so any large object fails the check.
+            var oidLimit = relation == LargeObjects ? 0 : FirstUserOid;
+            if (!HasOnlyOidsBelow(oidLimit, page)) return false;
         }
 
         return true;

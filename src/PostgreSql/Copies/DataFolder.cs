@@ -8,6 +8,11 @@ namespace Ocf.PostgreSql;
 /// Inspects the data directory and reports the state and identity of the copy in it. The end of the WAL is cached, so a
 /// new instance is needed after each stop of the server.
 /// </summary>
+/// <remarks>
+/// <see cref="Observe"/> reports data that cannot be used in one of two ways. A "partial" copy is unusable, and gets
+/// replaced. An "incomplete" copy is partial only because something is out of reach, such as a tablespace on an
+/// unmounted disk. An incomplete copy is left alone.
+/// </remarks>
 internal sealed class DataFolder(ServerPaths paths)
 {
     public const string IdName = "ocf.id";
@@ -96,8 +101,7 @@ internal sealed class DataFolder(ServerPaths paths)
     }
 
     /// <summary>
-    /// Returns the state of the copy while its server is stopped, and gives it an id if it needs one. Partial data is
-    /// unusable and gets replaced. Incomplete data is partial only because a part is out of reach, and is left alone.
+    /// Returns the state of the copy while its server is stopped, and gives the copy an id if it needs one.
     /// </summary>
     public LocalCopy Observe()
     {
@@ -109,6 +113,7 @@ internal sealed class DataFolder(ServerPaths paths)
         if (ReplacementMark.Read(paths) is not null) return new LocalCopy(Streams: [], CopyData.Partial);
         if (RebuildMark.Read(paths) is { } mark)
             return new LocalCopy(Streams: [], mark.Stage == RebuildStage.Creating ? CopyData.None : CopyData.Partial);
+        // The copy has no data worth keeping. It counts as empty, unless a disk is merely not mounted.
         if (!paths.HasData || IsPristine)
             return _parts.FindUnmounted() is { } unmounted ? CreateIncompleteCopy(unmounted) : LocalCopy.Empty;
 
@@ -147,9 +152,10 @@ internal sealed class DataFolder(ServerPaths paths)
             },
             TimeSpan.FromSeconds(1));
         if (isComplete) return null;
+        // A standby may already have replayed WAL into the wrong files, so mark its copy as needing replacement.
         if (!isPrimary) ServerFiles.WriteIfChanged(SpoiledFile, $"{Id:x16}");
-        return CreateIncompleteCopy(missing ?? "") with { Server =
-            isPrimary ? ServerState.Primary : ServerState.Starting };
+        var serverState = isPrimary ? ServerState.Primary : ServerState.Starting;
+        return CreateIncompleteCopy(missing ?? "") with { Server = serverState };
     }
 
     public void RenewId()

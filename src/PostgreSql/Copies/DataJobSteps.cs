@@ -42,6 +42,8 @@ internal sealed partial class DataJobSteps(ServerPaths paths, ManagedServer serv
     /// <param name="tablespaces">The folders of the tablespaces that the new data has.</param>
     public RebuildMark WriteMark(RebuildStage stage, IEnumerable<string> tablespaces)
     {
+        // Aside is the folder to which the old data is moved; empty means none. The mark also records the target of
+        // the old pg_wal link, and the tablespace folders of both the old and the new data.
         var mark = new RebuildMark(stage, Aside: "", Previous.WalLink, [.. Previous.Tablespaces.Union(tablespaces)]);
         mark.Write(paths);
         return mark;
@@ -50,6 +52,8 @@ internal sealed partial class DataJobSteps(ServerPaths paths, ManagedServer serv
     /// <summary>Moves the staged data into the data directory, together with its configuration.</summary>
     public void Install(StagedData staged, RebuildMark mark)
     {
+        // Install the configuration before the data. CarriedFiles are this node's own configuration files, which an
+        // upgrade has carried over from the previous major version.
         staged.InstallOtherFiles();
         new CarriedFiles(paths).Install();
         staged.Install(mark);
@@ -110,6 +114,7 @@ internal sealed partial class DataJobSteps(ServerPaths paths, ManagedServer serv
         {
             throw new IOException($"{command[0]} makes no progress: check the disks here and on the primary");
         }
+        // The prefix "ERROR: " shows that it was the source server that could not read a file, and not this program.
         catch (IOException fault)
             when (fault.Message.Contains("ERROR: ") && fault.Message.Contains("Permission denied"))
         {

@@ -17,8 +17,8 @@ internal sealed class DataParts(ServerPaths paths)
     private const string Mounted = "mounted";
 
     /// <summary>
-    /// The record of the folders. Its lines are the id of the copy, <see cref="Mounted"/> or nothing, and then the
-    /// name, creation time and inode of each folder.
+    /// The file that records the folders. Line 1 is the id of the copy. Line 2 is <see cref="Mounted"/> or empty. Each
+    /// further line has the name, creation time and inode of one folder, separated by spaces.
     /// </summary>
     private string ListFile => paths.InHome("parts");
 
@@ -29,8 +29,8 @@ internal sealed class DataParts(ServerPaths paths)
         && device != Libc.IdentityOf(paths.Home)?.Device;
 
     /// <summary>
-    /// Checks an empty data directory. Returns the reason why a new copy would go to the wrong disk, or null if it
-    /// would not.
+    /// Checks, before a new copy is made in an empty data directory, that the directory is not a bare mount point.
+    /// Returns an error message if it used to be on its own disk and no longer is, and otherwise null.
     /// </summary>
     public string? FindUnmounted() => RecordedLines.Contains(Mounted) && !IsMounted
         ? $"{paths.Data} is no longer on a disk of its own: mount that, or delete {ListFile} for a new copy there"
@@ -43,10 +43,14 @@ internal sealed class DataParts(ServerPaths paths)
     /// <param name="id">The id of the copy. Folders recorded for another copy are ignored.</param>
     public string? FindMissing(ulong id)
     {
-        if (!Directory.Exists(Path.Combine(paths.Wal, "archive_status")) && !new WalFolder(paths.Wal).HasSegments)
-            return DescribeMissing(paths.Wal);
+        var isWalMissing =
+            !Directory.Exists(Path.Combine(paths.Wal, "archive_status")) && !new WalFolder(paths.Wal).HasSegments;
+        if (isWalMissing) return DescribeMissing(paths.Wal);
+
         // The first line is the id of the copy for which the folders were recorded.
         var recordedLines = RecordedLines is [var recordedId, .. var rest] && recordedId == $"{id:x16}" ? rest : [];
+
+        // Build the new content of the list file, and compare each folder's line with the recorded one.
         List<string> lines = [$"{id:x16}", IsMounted ? Mounted : ""];
         foreach (var (path, folder) in ListParts())
         {
@@ -75,6 +79,8 @@ internal sealed class DataParts(ServerPaths paths)
     {
         var databases = paths.InData("base");
         yield return (databases, ServerFiles.ListEntries(databases) is [] ? null : databases);
+
+        // A tablespace is a symbolic link in pg_tblspc. Its data is in a subfolder such as PG_16_202307071.
         var versionPattern = $"PG_{ServerPaths.ReadVersionFile(paths.Data)}_*";
         foreach (var link in ServerFiles.ListEntries(paths.InData("pg_tblspc")).Order(StringComparer.Ordinal))
         {
@@ -99,8 +105,8 @@ internal sealed class DataParts(ServerPaths paths)
     }
 
     /// <summary>
-    /// Touches the folder before it is recorded. On an overlay file system, the first write below a folder of the image
-    /// changes its creation time.
+    /// Touches the folder before it is recorded. On an overlay file system, as in a container, the first write below a
+    /// folder of the container image changes the folder's creation time. This makes that change happen now.
     /// </summary>
     private static void TouchFolder(string folder)
     {

@@ -8,8 +8,8 @@ namespace Ocf.PostgreSql;
 /// </summary>
 /// <param name="clusterSettings">The settings of the cluster file, which may name this node's files too.</param>
 /// <remarks>
-/// An upgrade uses it to carry the node's configuration over to the new major version. An "entry" is a file or a
-/// folder.
+/// An upgrade uses this class to carry the node's configuration over to the new major version. An "entry" is a file or
+/// a folder. The "rule files" are <c>pg_hba.conf</c> and <c>pg_ident.conf</c>, which hold the authentication rules.
 /// </remarks>
 internal sealed partial class NodeConfiguration(ServerPaths paths, string clusterSettings)
 {
@@ -27,9 +27,9 @@ internal sealed partial class NodeConfiguration(ServerPaths paths, string cluste
     public ServerPaths Paths => paths;
 
     /// <summary>
-    /// The settings of the main configuration file and all files that it includes, without those that the agent sets
-    /// itself or that are tied to the old version. <c>ALTER SYSTEM</c> has its own file, which is among the
-    /// <c>DataEntries</c>.
+    /// The text of the settings to carry over: those of the main configuration file and all files that it includes,
+    /// except the ones that the agent sets itself or that are tied to the old version. The settings from
+    /// <c>ALTER SYSTEM</c> are in a file of their own, which <see cref="DataEntries"/> lists.
     /// </summary>
     public string Settings => string.Concat(
         from line in _nodeSettings
@@ -37,14 +37,17 @@ internal sealed partial class NodeConfiguration(ServerPaths paths, string cluste
         where !ServerSettings.IsOwned(name) && !VersionPathSettings.Contains(name) && !IsDebianClusterName(line)
         select OperatorSettings.FormatLine(name, line.Value));
 
-    /// <summary>The paths of the files with the rules, by their usual names.</summary>
+    /// <summary>The path of each rule file, keyed by the file's default name.</summary>
     public Dictionary<string, string> RuleFiles => new()
     {
         ["pg_hba.conf"] = AllSettings.ValueOf("hba_file") ?? $"{paths.ConfigFolder}/pg_hba.conf",
         ["pg_ident.conf"] = AllSettings.ValueOf("ident_file") ?? $"{paths.ConfigFolder}/pg_ident.conf",
     };
 
-    /// <summary>The operator's small files in the data directory, and whatever a setting names there.</summary>
+    /// <summary>
+    /// The entries to carry over from the data directory: those that the operator has put there, if they are small
+    /// files or a setting refers to them.
+    /// </summary>
     public string[] DataEntries =>
     [
         .. OwnedFiles.OperatorEntriesIn(paths.Data)
@@ -70,8 +73,8 @@ internal sealed partial class NodeConfiguration(ServerPaths paths, string cluste
     }
 
     /// <summary>
-    /// The log folder, if it is a nested path inside the data directory; otherwise null. The server creates only the
-    /// last component of that path.
+    /// The log folder, if it is a nested path inside the data directory, such as <c>log/server</c>; otherwise null.
+    /// Such a folder must be created in advance, because the server creates only the last component of the path.
     /// </summary>
     public string? RelativeLogFolder
     {
@@ -104,6 +107,7 @@ internal sealed partial class NodeConfiguration(ServerPaths paths, string cluste
         const int maxDepth = 10;
         var folder = Path.GetDirectoryName(file) ?? "/";
         var rules = Comment().Replace(ServerFiles.ReadIfAccessible(file), "");
+        // For a path such as rules/local.conf, the entry is the whole folder "rules".
         var names = RuleInclusion().Matches(rules)
             .Select(each => FirstPartOf(each.Groups["path"].Value))
             .Where(name => name is not ("" or ".."));

@@ -4,7 +4,8 @@ using Ocf.Resources;
 namespace Ocf.PostgreSql;
 
 /// <summary>
-/// Remembers the <see cref="CopyOrigin"/> of the data across restarts, until the first election is over.
+/// Stores where a PostgreSQL copy's data came from (<see cref="CopyOrigin"/>): the agent created it, or adopted it from
+/// a primary. The first election of a primary needs that fact, so it is kept in a file that survives restarts.
 /// </summary>
 internal sealed class OriginNote(ServerPaths paths)
 {

@@ -2,7 +2,10 @@ using Ocf.Real;
 
 namespace Ocf.PostgreSql;
 
-/// <summary>Runs <c>pg_upgrade</c>, and makes the empty database that it needs.</summary>
+/// <summary>
+/// Runs <c>pg_upgrade</c> to move a copy to a new major version of PostgreSQL, and creates the empty database that the
+/// tool needs. The tool starts one temporary server for the old version, and one for the new version.
+/// </summary>
 /// <param name="keeper">
 /// The paths of the keeper that runs the upgrade. The temporary servers read their configuration from its folder, which
 /// is how a stop finds them.
@@ -41,6 +44,7 @@ internal sealed class PgUpgrade(ServerPaths keeper, ServerPaths old, ServerPaths
         programs.Run(
         [
             "initdb", "--no-sync", "--auth-local=peer", "--auth-host=scram-sha-256", "-U", user, "-D", data,
+            // initdb expects the size of a WAL segment in MiB.
             $"--wal-segsize={control.SegmentSize >> 20}", .. checksums, .. groupAccess, .. walFolder,
         ]);
         File.WriteAllText(keeper.InHome("upgrade-hba.conf"), $"local all \"{user}\" peer\n");
@@ -51,7 +55,8 @@ internal sealed class PgUpgrade(ServerPaths keeper, ServerPaths old, ServerPaths
 
     /// <summary>
     /// Brings the old data into the state of a cleanly stopped primary, the only state that <c>pg_upgrade</c> accepts.
-    /// This copy was the last to write its timeline, so it may add the end-of-recovery checkpoint.
+    /// A run in single-user mode completes the recovery, and writes a checkpoint. Writing that WAL is safe, because this
+    /// copy was the last to write on its timeline.
     /// </summary>
     public void StopOldAsPrimary(CancellationToken cancellation)
     {
@@ -81,6 +86,7 @@ internal sealed class PgUpgrade(ServerPaths keeper, ServerPaths old, ServerPaths
         }
         catch (IOException) when (outputLines.Count > 0)
         {
+            // Save the tool's log folder, and make the error message point to the saved copy.
             var savedOutput = keeper.InHome(OutputFolder);
             if (Directory.Exists(savedOutput)) ServerFiles.Remove(savedOutput);
             if (Directory.Exists($"{data}/{OutputFolder}"))
@@ -90,6 +96,7 @@ internal sealed class PgUpgrade(ServerPaths keeper, ServerPaths old, ServerPaths
         }
         finally
         {
+            // Stop the new version's temporary server, in case the tool has left it running.
             new Postmaster(next with { Data = data }).Stop(TimeSpan.Zero);
         }
 
@@ -99,6 +106,7 @@ internal sealed class PgUpgrade(ServerPaths keeper, ServerPaths old, ServerPaths
             if (line.EndsWith(" ok", StringComparison.Ordinal)) outputLines.Clear();
             else if (line.Trim('-', ' ') is not ("" or "Failure, exiting") && outputLines.Count < maxErrorLines)
                 outputLines.Add(string.Join(' ', line.Split(' ', StringSplitOptions.RemoveEmptyEntries)));
+            // False means "not consumed", so the caller still keeps the line as ordinary output.
             return false;
         }
     }

@@ -8,10 +8,13 @@ namespace Ocf.PostgreSql;
 /// deletes it or puts it back. Each method can be repeated after a power loss.
 /// </summary>
 /// <remarks>
-/// The rebuild mark is a file that records the stage of such a job until the new data is consistent. The "home" is the
-/// agent's own folder. Data is moved by renaming, so it must stay on its mount. For that,
-/// <c>Disks.GetPathOnSameMount</c> gets a source folder and a destination in the home. It returns that destination if
-/// both are on one mount, and otherwise an equivalent path inside the source folder.
+/// The rebuild mark is a file that records the stage of such a job until the new data is consistent. The stage is
+/// <c>Clearing</c> while this class moves the old data away, and then <c>Creating</c> (initdb), <c>Copying</c>
+/// (pg_basebackup) or <c>Repairing</c> (pg_rewind).
+/// <para>
+/// The old data goes to the agent's own folder, its "home". But data is moved by renaming, so it cannot leave its
+/// mount. If the home is on another mount, <c>Disks.GetPathOnSameMount</c> substitutes a path inside the source folder.
+/// </para>
 /// </remarks>
 internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
 {
@@ -85,7 +88,7 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
 
     /// <summary>
     /// Moves everything that PostgreSQL owns out of the data directory, the WAL folder and the tablespaces. Returns the
-    /// rebuild mark that it has written, without the destination.
+    /// rebuild mark that it has written, but with <c>Aside</c> (the path to which the data went) cleared.
     /// </summary>
     /// <param name="isMerelyOutdated">
     /// The data is merely outdated, and may be deleted once the new copy is consistent. Any other complete data is
@@ -103,15 +106,15 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
             null => isMerelyOutdated ? paths.InHome($"{Outdated}/{Timestamp}") : keptDataPath,
             // An interrupted clearing continues with the same destination.
             { Stage: RebuildStage.Clearing } => mark.Aside,
-            // In the stages Creating and Copying, the new data is still in the staging folders. So a control file in
-            // the data directory means that an operator may have put data there, which is kept.
+            // In the stages Creating and Copying, the new data is written to separate staging folders. So if the data
+            // directory has a control file, an operator may have put data there, and that data is kept.
             { Stage: not RebuildStage.Repairing } when File.Exists(paths.InData("global/pg_control")) => keptDataPath,
             // The leftovers of an unfinished rebuild have no destination, and are deleted.
             _ => "",
         };
         mark = new RebuildMark(RebuildStage.Clearing, destinationPath, WalLink, Tablespaces);
         mark.Write(paths);
-        // Move this file first: without it, the rest does not count as a database, even for RebuildMark.
+        // Move PG_VERSION first. Without it, the remaining files cannot be mistaken for a database after a power loss.
         Move(OwnedFiles.Data(paths.Data).Only("PG_VERSION"), "data");
         var links = OwnedFiles.TablespacesOf(paths.Data);
         foreach (var (index, folder) in mark.Tablespaces.Index())
@@ -126,6 +129,7 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
         Move(OwnedFiles.Data(paths.Data), "data");
         return mark with { Aside = "" };
 
+        // Moves the files into the subfolder 'name' of the destination, or deletes them if there is no destination.
         void Move(OwnedFiles part, string name)
         {
             StagedData.Discard(part.Folder);
@@ -142,7 +146,7 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
         }
     }
 
-    /// <summary>Where <see cref="MoveDataAway"/> has put the WAL, if it was given that place.</summary>
+    /// <summary>Returns where <see cref="MoveDataAway"/> has put the WAL when it was called with that path.</summary>
     public string WalIn(string setAsidePath) =>
         Path.Combine(Disks.GetPathOnSameMount(paths.Wal, paths, setAsidePath), WalLink == "" ? "data/pg_wal" : "wal");
 
@@ -174,6 +178,7 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
     public void FinishRebuild()
     {
         string[] folders = [.. Tablespaces, paths.Wal, paths.Data];
+        // Delete any configuration files that an upgrade has held for the new major version.
         new CarriedFiles(paths).Discard();
         RebuildMark.Remove(paths);
         foreach (var folder in folders)

@@ -19,6 +19,7 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
     private const int NameColumn = 0;
     private const int FlushedLsnColumn = 1;
     private const int IsSynchronousColumn = 2;
+    // True if the sender streams to a copy that logged in with the replication role, and whose position is plausible.
     private const int IsStreamingCopyColumn = 3;
     private const int ReplayedLsnColumn = 4;
 
@@ -71,6 +72,7 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
                 replay_lsn
             from pg_stat_get_wal_senders() sender join pg_stat_get_activity(null) using (pid)
             """);
+        // Check the rule before reading the flushed position, because that position may become the barrier.
         var hasRuleTakenEffect = _barrier is null && isApplied && (server.Rule.IsAlone || IsRuleAppliedBy(senders));
         var flushed = ReadFlushed();
         var timeline = history.End.Timeline;
@@ -80,6 +82,7 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
             _wasAsynchronous = false;
         }
         if (_barrier is not null && _untilFirstCheckpoint.Elapsed > CheckpointDelay) RequestCheckpoint();
+
         var streams =
             from sender in senders
             let name = ServerSettings.ParseApplicationName(sender[NameColumn])

@@ -22,8 +22,12 @@ internal sealed class Reachability(NodeId self)
     /// <summary>Starts a probe if one is due, and adds the latest result to the copy's state.</summary>
     public LocalCopy AddTo(LocalCopy copy, CopyContext context)
     {
-        // Do not probe a database with a single copy, which may be meant for local clients only.
-        var skipsProbe = copy.Server < ServerState.Standby || context.Nodes.Length < 2;
+        // Probe only while the server accepts sessions. Do not probe a database with a single copy, which may be meant
+        // for local clients only.
+        var acceptsSessions = copy.Server >= ServerState.Standby;
+        var skipsProbe = !acceptsSessions || context.Nodes.Length < 2;
+
+        // The targets are this node, and the node of each standby that streams from it.
         var nodes = skipsProbe
             ? NodeSet.Empty
             : copy.Streams.Aggregate(NodeSet.Of(self), (all, each) => all + each.Copy.Node);
@@ -38,7 +42,7 @@ internal sealed class Reachability(NodeId self)
         }
 
         if (_probe is { IsCompletedSuccessfully: true }) _unreachable = _probe.Result;
-        // Report only one node, and prefer this one.
+        // Report only one node, and prefer the local one: true is greater than false.
         if (_unreachable.MaxBy(each => each.Id == self) is not { } node) return copy;
         var fault = $"{(node.Id == self ? "it" : $"its standby on {node.Name}")} cannot be reached at "
             + $"{string.Join(" or ", node.Addresses)}, port {context.Options.Port}: correct listen_addresses there "
@@ -46,6 +50,7 @@ internal sealed class Reachability(NodeId self)
         return copy with { IsUnreachable = node.Id == self, Fault = ServerWarnings.Join(copy.Fault, fault) };
     }
 
+    /// <summary>Returns the nodes that accept a connection at none of their addresses.</summary>
     private static async Task<CopyNode[]> FindUnreachableAsync(CopyNode[] nodes, int port)
     {
         var answers = await Task.WhenAll(

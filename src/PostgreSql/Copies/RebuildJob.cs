@@ -13,7 +13,8 @@ namespace Ocf.PostgreSql;
 /// Before it changes the data, a job writes the rebuild mark, a file that it removes once the new data is consistent.
 /// So a mark at the start means that an earlier attempt was interrupted. PostgreSQL's programs work in staging folders,
 /// whose content is then moved into place. <see cref="UpstreamServer"/> is the primary's address, and
-/// <see cref="RepairSource"/> (the "source") queries that primary. The archive queue has the WAL yet to be archived.
+/// <see cref="RepairSource"/> (the "source") queries that primary. An LSN is a position in the write-ahead log (WAL).
+/// The archive queue holds the WAL files that have yet to be archived.
 /// </remarks>
 internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId self, DataJobSteps jobSteps)
 {
@@ -29,19 +30,20 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
     private PreviousData PreviousData => jobSteps.Previous;
 
     /// <summary>
-    /// Creates the database. An unused one that the distribution's package created is kept, because its configuration
-    /// names its locale.
+    /// Creates the database. If the distribution's package has left an unused ("pristine") database, that one is kept
+    /// instead, because the package's configuration files name its locale.
     /// </summary>
     public void Create()
     {
+        // Release 0.3.0 moved the operator's files away during a rebuild. Put them back if it was interrupted.
         PreviousData.RestoreOperatorFiles();
         if (RebuildMark.Read(paths) is not null || !_data.IsPristine)
         {
             var staged = new StagedData(paths, tablespaces: []);
             staged.Check();
 
-            // Move data away only if there is any. That writes a mark of another stage than Creating, which after a
-            // crash would make an empty directory look like a partial database, and block the next attempt.
+            // MoveDataAway writes a mark with the stage Clearing, so call it only if there is data. After a crash that
+            // mark would make an empty directory look like a partial database, and block the next attempt.
             var isEmpty = !OwnedFiles.Data(paths.Data).HasFiles && !OwnedFiles.Wal(paths.Wal).HasFiles;
             if (!isEmpty) PreviousData.MoveDataAway(isMerelyOutdated: false);
             var mark = jobSteps.WriteMark(RebuildStage.Creating, tablespaces: []);
@@ -66,6 +68,8 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         // Before version 16 pg_rewind takes the source's timeline from its last checkpoint.
         source.Checkpoint();
         PreviousData.RestoreOperatorFiles();
+
+        // Check that a rewind can succeed, and save the WAL that it will destroy.
         var tablespaces =
             OwnedFiles.TablespacesOf(paths.Data).UnionBy(source.Tablespaces, each => each.Key).ToDictionary();
         var staged = CheckFolders(tablespaces);
@@ -75,23 +79,30 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         PreviousData.SetWalAside(diverged, end.Timeline, fork);
         if (!TryStopCleanlyPastFork(fork))
             throw AbandonRewind(source, $"the server does not stop cleanly; see {paths.Log}");
+
         // Keep the WAL that has yet to be archived. The queue holds hard links, so those to files that the rewind may
         // overwrite must become real copies.
         _archiveQueue.EnqueueReady();
         if (!_archiveQueue.IsEmpty) _archiveQueue.BreakHardLinks(source.ListWalNames());
+        RewindWithRetries(upstream, source, staged, tablespaces);
+
+        StartAndCatchUp(upstream, source, server.Context.Settings.HasArchive);
+    }
+
+    /// <summary>Runs <c>pg_rewind</c>, and retries for a while if it cannot connect. Throws if it fails.</summary>
+    private void RewindWithRetries(
+        UpstreamServer upstream, RepairSource source, StagedData staged, Dictionary<string, string> tablespaces)
+    {
         var waiting = Stopwatch.StartNew();
         while (true)
         {
             // Each call returns the reason for its failure, or null.
             var failure = source.FindRefusal() ?? RunRewind(upstream, staged, tablespaces);
-            if (failure is null) break;
-            // Only a failure to connect is retried.
-            if (!failure.Contains("connection to server") || waiting.Elapsed > ConnectionTimeout)
-                throw AbandonRewind(source, failure);
+            if (failure is null) return;
+            var isConnectionFailure = failure.Contains("connection to server");
+            if (!isConnectionFailure || waiting.Elapsed > ConnectionTimeout) throw AbandonRewind(source, failure);
             jobSteps.Cancellation.WaitHandle.WaitOne(RetryDelay);
         }
-
-        StartAndCatchUp(upstream, source, server.Context.Settings.HasArchive);
     }
 
     /// <summary>Replaces the data by a new copy.</summary>
@@ -109,10 +120,12 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         var backup = history is null ? null : backups.Choose(DatabaseGoal.Latest, upstream.System, history);
         if (new DataParts(paths).FindUnmounted() is { } unmounted) throw new IOException(unmounted);
         DurableFile.CreateDirectory(paths.Data);
-        // Reading any setting throws if this node's configuration does not load, before the data is touched.
+        // Fail before the data is touched if this node's configuration does not load: reading any setting then throws.
+        // The check applies only to a configuration outside the data directory that has no saved copy to fall back on.
         if (paths.ConfigFolder != paths.Data && !server.OperatorSettings.IsSaved)
             _programs.ReadSetting("port", paths.Config);
         PreviousData.RestoreOperatorFiles();
+
         // Clear the leftovers of an earlier attempt, which occupy the space that this one needs.
         var isResumed = RebuildMark.Read(paths) is not null;
         if (isResumed) PreviousData.MoveDataAway(isMerelyOutdated);
@@ -131,6 +144,9 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
 
         var tablespaces = source.Tablespaces.Values;
         jobSteps.WriteMark(RebuildStage.Copying, tablespaces);
+
+        // Fetch the data from the primary, or install the backup. The stage Repairing means that the new files are in
+        // place, or being moved there, but are not consistent yet.
         if (backup is null)
         {
             jobSteps.RunWithProgress(
@@ -168,8 +184,8 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
     }
 
     /// <summary>
-    /// Checks that the target folders are usable, and returns the staging area. Another local server of this version
-    /// may have its tablespace at a path where the primary has ours.
+    /// Checks that the target folders are usable, and returns the staging area. The primary's tablespace paths are used
+    /// here too, so this throws if another local server of the same version has its data in one of them.
     /// </summary>
     private StagedData CheckFolders(Dictionary<string, string> tablespaces)
     {
@@ -198,6 +214,7 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
     {
         try
         {
+            // A rewind needs room only for what each part of the source has beyond the local one.
             return Disks.FindShortage(
                 from size in source.MeasureSizes(isForRewind: true)
                 let part = PartOf(size.Key, tablespaces)
@@ -209,7 +226,10 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         }
     }
 
-    /// <summary>Returns the local files of a part that <see cref="RepairSource.MeasureSizes"/> names.</summary>
+    /// <summary>
+    /// Returns the local files of one part of the database: a tablespace, the WAL or the data directory.
+    /// <paramref name="name"/> is a key in the result of <see cref="RepairSource.MeasureSizes"/>.
+    /// </summary>
     private OwnedFiles PartOf(string name, Dictionary<string, string> tablespaces)
     {
         if (tablespaces.TryGetValue(name, out var folder)) return OwnedFiles.Tablespace(folder, paths);
@@ -230,6 +250,7 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
             server.Stop(DataJobSteps.SilenceTimeout);
             var control = ControlFile.Read(paths);
             var isShutDown = control.State.StartsWith("shut down", StringComparison.Ordinal);
+            // ConsistentFrom is the minimum recovery ending location. Either it or the checkpoint must show the fork.
             if (isShutDown && (control.ConsistentFrom > fork || control.Checkpoint.Lsn >= fork)) return true;
             if (starts == maxStarts) return false;
             server.Start();
@@ -261,14 +282,15 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
             failure = fault.Message;
         }
 
+        // Move the data back from the staging folders, whether or not it was rewound.
         staged.Install(mark);
         if (failure is not null) RebuildMark.Remove(paths);
         return failure;
     }
 
     /// <summary>
-    /// Gives up the rewind in favour of a new copy. If a new copy has no room, this throws instead, and the rewind is
-    /// tried again.
+    /// Gives up the rewind in favour of a new copy, and returns the exception for the caller to throw. If a new copy
+    /// has no room, this throws before it sets <see cref="NeedsNewCopy"/>, so the rewind is tried again later.
     /// </summary>
     private IOException AbandonRewind(RepairSource source, string failure)
     {

@@ -3,7 +3,8 @@ using Ocf.Real;
 namespace Ocf.PostgreSql;
 
 /// <summary>
-/// The stage of a rebuild. While one is under way, only its own job may start a server on the data directory.
+/// The stage of a rebuild, which replaces or repairs the data of a PostgreSQL copy. While a rebuild is under way, only
+/// its own job may start a server on the data directory.
 /// </summary>
 internal enum RebuildStage
 {
@@ -44,6 +45,9 @@ internal sealed record RebuildMark(RebuildStage Stage, string Aside, string WalL
         if (lines is not [var stageName, var creationTime, var aside, var link, .. var tablespaces]
             || !Enum.TryParse<RebuildStage>(stageName, out var stage))
             throw new IOException($"{FileOf(paths)} is damaged: move it and {paths.Data} away");
+
+        // In these stages the directory holds the data that the mark was written for. If its creation time differs, an
+        // operator has replaced it. In the other stages the rebuild itself creates new data, so the time proves nothing.
         var isStageWithData = stage is RebuildStage.Clearing or RebuildStage.Repairing;
         var isReplaced = isStageWithData && paths.HasData && creationTime != CreationTimeOf(paths);
         return isReplaced ? null : new RebuildMark(stage, aside, link, tablespaces);

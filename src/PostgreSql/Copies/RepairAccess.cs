@@ -9,9 +9,9 @@ internal sealed class RepairAccess(ServerPaths paths, LocalCopy[] copies)
     public const string LostAndFound = "lost+found";
 
     /// <summary>
-    /// Whether a rewind needs superuser rights to get one of the reserved connections. Clients whose commits wait for a
-    /// standby use up the ordinary connections, and <c>pg_rewind</c> needs one to bring that standby back. The margin
-    /// allows for clients that come and go.
+    /// Whether <c>pg_rewind</c> needs superuser rights, so that it can use one of the reserved connections. While a
+    /// standby is missing, commits wait for it, and the waiting clients use up the ordinary connections. Without a
+    /// connection, <c>pg_rewind</c> cannot bring that standby back. The margin allows for clients that come and go.
     /// </summary>
     public bool NeedsSuperuser(Func<string, List<string[]>> query) =>
         copies.Any(each => each.Job == CopyJob.Rewind) && ServerSessions.AreConnectionsExhausted(query, margin: 2);
@@ -24,6 +24,7 @@ internal sealed class RepairAccess(ServerPaths paths, LocalCopy[] copies)
     {
         var original = paths.InData(LostAndFound);
         var hidden = paths.InData(Disks.NotCopiedPrefix + LostAndFound);
+        // A copy with IsIncomplete only has a folder out of reach, such as a tablespace, so it gets no base backup.
         var shouldHide = isPrimary && copies.Any(each => each is { Data: not CopyData.Whole, IsIncomplete: false });
         var (from, to) = shouldHide ? (original, hidden) : (hidden, original);
         if (Directory.Exists(from) && !Path.Exists(to)) Disks.Rename(from, to);

@@ -26,6 +26,7 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
     }
 
     /// <summary>The tablespace folders on the source, by OID.</summary>
+    /// <remarks>The result is cached. It omits tablespaces without an absolute path, such as built-in ones.</remarks>
     public Dictionary<string, string> Tablespaces => field ??=
         ParsePairs(Query("select oid, pg_tablespace_location(oid) from pg_tablespace"))
             .Where(each => each.Value.StartsWith('/')).ToDictionary();
@@ -130,9 +131,9 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
     /// server cannot read, before a rewind would fail halfway. If false, only logged relations count.
     /// </param>
     /// <remarks>
-    /// The query walks the data directory recursively, and sums the sizes by part. It also adds the length of a read of
-    /// zero bytes from the files, which changes no sum, but fails if a file is unreadable. It recognises an unlogged
-    /// relation by the file whose name ends in <c>_init</c>.
+    /// The query has three steps. First it lists the files of the data directory recursively. Then it marks the files
+    /// of unlogged relations, which it recognises by a sibling whose name ends in <c>_init</c>. Last it sums the sizes
+    /// by part. The call of <c>pg_read_binary_file</c> reads zero bytes, and only serves to fail at an unreadable file.
     /// </remarks>
     public Dictionary<string, long> MeasureSizes(bool isForRewind) => ParsePairs(Query($"""
         set jit = off;
@@ -157,6 +158,7 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
         lines.Select(each => each.Split('|', 2)).Where(each => each.Length == 2).Select(each => (each[0], each[1]));
 
     /// <summary>Downloads a file in chunks. Returns false if it does not exist or is shorter than expected.</summary>
+    /// <remarks>Each chunk travels as one line of hexadecimal text, which is empty if there is no more data.</remarks>
     /// <param name="remotePaths">Paths on the source. The first of them that exists is fetched.</param>
     private bool TryFetch(string[] remotePaths, ulong bytes, string file)
     {

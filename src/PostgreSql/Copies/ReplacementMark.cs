@@ -4,11 +4,19 @@ using Ocf.Resources;
 namespace Ocf.PostgreSql;
 
 /// <summary>
-/// A marker file which records that a restore or an upgrade is replacing the data. It is persisted before the previous
-/// data is set aside, and removed once the cluster has adopted the new data or the previous data is back. While it
-/// exists, the copy counts as partial. Each method can be repeated after a power loss.
+/// A marker file which records that a restore or an upgrade is replacing the data of a copy. While it exists, the copy
+/// counts as partial. Each method can be repeated after a power loss.
 /// </summary>
-/// <param name="Data">The procedure and, once the new data is complete, the identity of that data.</param>
+/// <remarks>
+/// <list type="number">
+/// <item><see cref="Begin"/> writes the mark, and sets the previous data aside.</item>
+/// <item>The restore or upgrade creates the new data, and <see cref="Complete"/> adds its identity to the mark.</item>
+/// <item>Either <see cref="Adopt"/> keeps the new data, or <see cref="PutBack"/> returns to the previous data.</item>
+/// </list>
+/// <see cref="RebuildMark"/> is a second marker file. It is written when the previous data is moved away, and means
+/// that the data directory does not hold that data any more.
+/// </remarks>
+/// <param name="Data">The id of the restore or upgrade and, once the new data is complete, its identity.</param>
 /// <param name="Aside">The path at which the previous data is set aside.</param>
 /// <param name="IsRollingBack">
 /// The new data has been deleted, so whatever is in the data directory is the previous data.
@@ -20,6 +28,8 @@ internal sealed record ReplacementMark(Replacement Data, string Aside, bool IsRo
     {
         var lines = ServerFiles.Read(FileOf(paths)).Split('\n');
         if (lines is [""]) return null;
+
+        // The file has one field on each line, as Write produces them. Only a completed restore adds a result line.
         if (lines
             is not [var procedure, var id, var system, var timeline, var aside, var direction, .. var optionalLines])
             throw new IOException($"{FileOf(paths)} is damaged: move it and {paths.Data} away");
@@ -32,12 +42,16 @@ internal sealed record ReplacementMark(Replacement Data, string Aside, bool IsRo
         return new ReplacementMark(replacement, aside, IsRollingBack: direction == "back");
     }
 
-    /// <summary>Sets the data aside, or deletes what an earlier attempt has made.</summary>
+    /// <summary>
+    /// Writes the mark and sets the previous data aside. If an earlier attempt has done that, deletes its partial data.
+    /// <paramref name="procedure"/> is the id of the restore or upgrade.
+    /// </summary>
     public static ReplacementMark Begin(ServerPaths paths, DataJobSteps work, ulong procedure)
     {
         var mark = Read(paths) ?? new ReplacementMark(new(procedure), work.Previous.NewSetAsidePath);
         mark.Write(paths);
-        work.Previous.MoveDataAway(isMerelyOutdated: false, RebuildMark.Read(paths) is null ? mark.Aside : null);
+        var isFirstAttempt = RebuildMark.Read(paths) is null;
+        work.Previous.MoveDataAway(isMerelyOutdated: false, setAsidePath: isFirstAttempt ? mark.Aside : null);
         return mark;
     }
 
@@ -48,6 +62,7 @@ internal sealed record ReplacementMark(Replacement Data, string Aside, bool IsRo
         var data = new DataFolder(paths);
         var control = ControlFile.Read(paths);
         if (control.State != "shut down") throw new IOException($"the server does not stop cleanly; see {paths.Log}");
+        // This file makes PostgreSQL start as a standby next time.
         ServerFiles.WriteIfChanged(paths.InData("standby.signal"), text: "");
         data.RenewId();
         var completed =
@@ -58,6 +73,7 @@ internal sealed record ReplacementMark(Replacement Data, string Aside, bool IsRo
     /// <summary>Ends the replacement and keeps the new data, which the cluster has adopted.</summary>
     public static void Adopt(ServerPaths paths)
     {
+        // Discard the configuration files that an upgrade was holding for the new major version.
         new CarriedFiles(paths).Discard();
         RebuildMark.Remove(paths);
         DurableFile.Delete(FileOf(paths));
@@ -67,18 +83,23 @@ internal sealed record ReplacementMark(Replacement Data, string Aside, bool IsRo
     public void PutBack(ServerPaths paths)
     {
         var previous = new PreviousData(paths, new ServerPrograms(paths));
-        // Reset the result first, so that a repeated procedure does not mistake the data deleted here for complete.
+        // Clear the new data's identity in the mark first. Otherwise a repeated restore or upgrade would believe that
+        // the data which is deleted here is still complete.
         var resetMark = this with { Data = new(Procedure: 0) };
         if (!IsRollingBack)
         {
             resetMark.Write(paths);
+            // With a rebuild mark, the data directory holds the new data, which is now removed.
             if (RebuildMark.Read(paths) is not null) previous.MoveDataAway(isMerelyOutdated: false);
             (resetMark with { IsRollingBack = true }).Write(paths);
         }
 
         previous.PutBack(Aside);
-        // A folder that held files of the operator was recreated instead of moved, so its identity has changed.
+        // DataParts recognises the data's folders by their inodes, and must forget them: a folder that also held the
+        // operator's files was recreated instead of moved, so it has a new inode.
         new DataParts(paths).Forget();
+
+        // If there was no previous data, leave a rebuild mark which says that the database has yet to be created.
         if (paths.HasData) RebuildMark.Remove(paths);
         else new RebuildMark(RebuildStage.Creating, Aside: "", previous.WalLink, Tablespaces: []).Write(paths);
         DurableFile.Delete(FileOf(paths));

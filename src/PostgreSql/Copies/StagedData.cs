@@ -7,6 +7,13 @@ namespace Ocf.PostgreSql;
 /// <c>pg_rewind</c> deletes whatever the source lacks, and the other programs refuse a folder that is not empty. Each
 /// part is staged inside its real folder, so it can be moved by renaming.
 /// </summary>
+/// <remarks>
+/// A database has three kinds of parts: the data directory, the WAL folder and the tablespaces. The operator may keep
+/// other files there, such as the configuration; <see cref="OwnedFiles"/> selects those that belong to PostgreSQL.
+/// A program such as <c>pg_basebackup</c> fills the staging folders from a source server or a backup, or
+/// <see cref="StageCurrentData"/> moves the present data there for <c>pg_rewind</c>. <see cref="Install"/> then moves
+/// the result into the real folders. A <see cref="RebuildMark"/> records on disk that the data is being replaced.
+/// </remarks>
 /// <param name="tablespaces">The real folders of the tablespaces, by OID.</param>
 /// <param name="purpose">The name of the staging folders. A repair deletes only those with the default name.</param>
 internal sealed class StagedData(
@@ -16,8 +23,10 @@ internal sealed class StagedData(
 
     private const string VersionFile = "PG_VERSION";
 
+    /// <summary>The staging folder of the data directory.</summary>
     public string Data => StagingFolderIn(paths.Data);
 
+    /// <summary>The staging folder of the WAL.</summary>
     public string Wal => StagingFolderIn(paths.Wal);
 
     /// <summary>The arguments that make <c>pg_basebackup</c> write the tablespaces to the staging area.</summary>
@@ -46,11 +55,12 @@ internal sealed class StagedData(
     public string Tablespace(string oid) => Path.Combine(StagingFolderIn(tablespaces[oid]), oid);
 
     /// <summary>
-    /// Returns the tablespaces that the operator's backup command has written directly to their real folders. A folder
-    /// that is newer than the staged data belongs to it; an older one may be another server's.
+    /// Returns the real tablespace folders to which the operator's backup command has written directly. Content that
+    /// was created after the staging folder came from that backup; older content may be another server's.
     /// </summary>
     public IEnumerable<string> FindWrittenTablespaces()
     {
+        // The creation time of the staging folder, or zero if it is unknown.
         var stagedAt = Libc.BirthOf(Data);
         // Each line of this file has an OID and a folder.
         var mapped = ServerFiles.Read(Path.Combine(Data, "tablespace_map")).Split('\n')
@@ -60,6 +70,7 @@ internal sealed class StagedData(
         bool IsWrittenByBackup(string folder)
         {
             if (!folder.StartsWith('/') || !Directory.Exists(folder) || stagedAt == 0) return false;
+            // PostgreSQL keeps a tablespace's files in a subfolder named PG_<major version>_<catalog version>.
             var versionFolders = Directory.GetDirectories(folder, $"PG_{ServerPaths.ReadVersionFile(paths.Home)}_*");
             return versionFolders is [var versionFolder] && Libc.BirthOf(versionFolder) >= stagedAt;
         }
@@ -92,14 +103,15 @@ internal sealed class StagedData(
     /// <summary>Moves the current data into the staging area. The rebuild mark must already be written.</summary>
     public void StageCurrentData()
     {
-        // Move this file first: without it, the rest does not count as a database, even for RebuildMark.
+        // Move PG_VERSION first: without it, what a crash leaves behind does not count as a database.
         OwnedFiles.Data(paths.Data).Only(VersionFile).MoveTo(Data);
         OwnedFiles.Data(paths.Data).MoveTo(Data);
         OwnedFiles.Wal(paths.Wal).MoveTo(Wal);
         File.CreateSymbolicLink(Path.Combine(Data, "pg_wal"), Wal);
         foreach (var (oid, folder) in tablespaces)
         {
-            // pg_rewind would write a tablespace that only the source has straight into its real folder.
+            // Give every tablespace a staging folder and a link to it, even one that this copy lacks. Otherwise
+            // pg_rewind would write such a tablespace straight into its real folder.
             DurableFile.CreateDirectory(Tablespace(oid));
             if (Path.Exists(LinkOf(oid))) OwnedFiles.Tablespace(folder, paths).MoveTo(Tablespace(oid));
             File.Delete(LinkOf(oid));
@@ -121,7 +133,9 @@ internal sealed class StagedData(
         }
     }
 
-    /// <summary>Moves what PostgreSQL owns to the real folders, and deletes the rest, which is the source's.</summary>
+    /// <summary>
+    /// Moves PostgreSQL's own files to the real folders. Deletes the other staged files, which came from the source.
+    /// </summary>
     /// <param name="mark">
     /// Written just before <c>PG_VERSION</c> is moved, which makes the new data count as a database.
     /// </param>
@@ -139,6 +153,7 @@ internal sealed class StagedData(
         OwnedFiles.Wal(Wal).MoveTo(paths.Wal);
         OwnedFiles.Data(Data).Without(VersionFile).MoveTo(paths.Data);
         mark.Write(paths);
+        // Only PG_VERSION is left to move.
         OwnedFiles.Data(Data).MoveTo(paths.Data);
         Discard();
     }

@@ -10,8 +10,9 @@ namespace Ocf.PostgreSql;
 /// </summary>
 /// <remarks>
 /// A standby is "attached" while it has an upstream to stream from. An election compares the ends of the copies' WAL,
-/// so it needs a detached standby, whose end no longer moves. The "backlog" is the WAL that the standby has and has not
-/// replayed yet. The "startup process" is the PostgreSQL process that replays WAL.
+/// so it needs a detached standby, whose end no longer moves. The "backlog" is the WAL that the standby holds but has
+/// not replayed yet. The "startup process" is the PostgreSQL process that replays WAL, and the "receiver" is the one
+/// that streams WAL from the upstream. An LSN is a byte position in the WAL.
 /// </remarks>
 /// <param name="endAtStart">
 /// The end of the WAL on disk when the server started; null if it was started with an upstream to stream from.
@@ -68,6 +69,8 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
         // A query that blocks replay is cancelled after a detach, so restart the stall timer to allow for that.
         if (isAttached != _wasAttached) _stallTimer.Reset();
         _wasAttached = isAttached;
+
+        // Work out where the WAL ends, and whether that end is final.
         var mayWalGrow = isAttached || isFetching;
         // A replay that has passed the supposedly final end proves that end wrong.
         var hasReplayedPastEnd = replay?.ReplayedLsn > _finalEnd?.Position.Lsn;
@@ -77,6 +80,7 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
         if (!mayWalGrow) _finalEnd ??= TryFinalizeWalEnd();
         _position = _finalEnd?.Position ?? _position;
 
+        // Measure for how long replay has been stalled or idle.
         var (hasBacklog, isBusy, isReplayStalled) = InspectReplay(replay, isAttached, isStreaming, hasReplayAdvanced);
         var awaitsFinalEnd = !mayWalGrow && _finalEnd is null;
         TrackDuration(_stallTimer, awaitsFinalEnd || isReplayStalled);
@@ -88,7 +92,8 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
         {
             History = history, StallDuration = _stallTimer.Elapsed, IdleDuration = _idleTimer.Elapsed,
             IsAttached = isAttached,
-            // The newest history file is of a later timeline than any of the WAL. False while the end is not final.
+            // True if the newest history file belongs to a later timeline than any WAL does. The comparison is false
+            // while the end is not final, because _finalEnd is then null.
             HasHistoryWithoutWal = newestTimeline > _finalEnd?.TargetTimeline,
         };
         var isPaused = HandlePause(replay);
@@ -221,16 +226,15 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
         ? new ServerProcess(id)
         : server.Processes[ServerProcess.Startup].FirstOrDefault();
 
-    /// <summary>
-    /// Returns whether an operator has paused replay. The server also pauses by itself when the primary has raised a
-    /// limit, such as <c>max_connections</c>. So at a new pause, first try a restart with the raised limits. If no
-    /// limit needs raising, the pause is an operator's. Such a pause is ended here once the standby is detached,
-    /// because an election may wait for the replay.
-    /// </summary>
+    /// <summary>Reacts to a paused replay, and returns whether an operator has paused it.</summary>
     private bool HandlePause(ReplayStatus? replay)
     {
+        // The server also pauses by itself when the primary has raised a limit, such as max_connections. So at a new
+        // pause, first try a restart with the raised limits. If no limit needs raising, the pause is an operator's.
         if (replay is not { IsPaused: true }) _isPausedByOperator = false;
         else if (!_isPausedByOperator) _isPausedByOperator = !server.TryRaiseLimits();
+
+        // End an operator's pause once the standby is detached, because an election may be waiting for the replay.
         if (_isPausedByOperator && !server.IsAttached) server.Sessions.TryQuery("select pg_wal_replay_resume()");
         return _isPausedByOperator;
     }

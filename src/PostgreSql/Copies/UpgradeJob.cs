@@ -126,8 +126,9 @@ internal sealed class UpgradeJob(
         if (copy.Id != record.Primary?.Id || copy.Position.Timeline != record.Timeline)
             throw new IOException($"{oldPaths.Data} does not have the data of the last primary");
 
-        // Set aside what is in the new data directory, and stage an empty database for pg_upgrade to fill. The two
-        // marks are files. If this job is killed, they keep a later keeper from mistaking the data for complete.
+        // Set aside what is in the new data directory, and stage an empty database for pg_upgrade to fill. Before that,
+        // write two marker files: the replacement mark and the rebuild mark (WriteMark). If this job is killed, they
+        // keep a later keeper from mistaking the data for complete.
         var sizes = source.MeasureSizes(paths.Data);
         var staged = new StagedData(paths, tablespaces: []);
         var tablespaces = OwnedFiles.TablespacesOf(oldPaths.Data).Values;
@@ -154,7 +155,9 @@ internal sealed class UpgradeJob(
             ServerFiles.WriteIfChanged(oldPaths.InData("standby.signal"), text: "");
         }
 
-        jobSteps.Install(staged, jobSteps.WriteMark(RebuildStage.Repairing, tablespaces));
+        // Move the upgraded data into the data directory, and check it before the replacement counts as complete.
+        var rebuildMark = jobSteps.WriteMark(RebuildStage.Repairing, tablespaces);
+        jobSteps.Install(staged, rebuildMark);
         CheckServerStarts();
         replacementMark.Complete(paths);
     }

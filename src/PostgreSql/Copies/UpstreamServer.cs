@@ -6,7 +6,7 @@ namespace Ocf.PostgreSql;
 /// <summary>
 /// Queries the PostgreSQL server on another node. A call may hang, so the keeper's own thread must make none.
 /// </summary>
-/// <param name="System">The system identifier that its keeper has reported.</param>
+/// <param name="System">The system identifier of the database, as the keeper of that server has reported it.</param>
 internal sealed record UpstreamServer(string Connection, ulong System)
 {
     /// <summary>Returns the connection string with which the given copy streams from this server.</summary>
@@ -18,6 +18,7 @@ internal sealed record UpstreamServer(string Connection, ulong System)
     /// </summary>
     public List<string> Query(ServerPrograms programs, params string[] statements) => programs.Run(
     [
+        // The flags: no psqlrc, unaligned rows with '|' between columns, no headers, quiet, and no password prompt.
         "psql", "-XAtqw", "-vON_ERROR_STOP=1", "-d", Connection + " replication=database",
         .. statements.Select(each => $"-c{each}"),
     ]);
@@ -29,6 +30,7 @@ internal sealed record UpstreamServer(string Connection, ulong System)
     public void CheckIsPrimary(ServerPrograms programs)
     {
         var answer = Query(programs, "select system_identifier, pg_is_in_recovery() from pg_control_system()");
+        // The expected row has the identifier as a signed number, and "f" because a primary is not in recovery.
         if (!answer.Contains($"{unchecked((long)System)}|f"))
             throw new IOException("the source is not the primary of this database");
     }
@@ -37,7 +39,9 @@ internal sealed record UpstreamServer(string Connection, ulong System)
     /// <param name="end">Where the WAL of the standby ends.</param>
     public UpstreamWal ReadWal(ServerPrograms programs, ulong end, ulong segmentSize)
     {
-        // psql expands no variables in its arguments, so fetch all recent history files and pick the right one here.
+        // The query lists the segment files that could hold the position 'end' on any timeline, and the history files.
+        // Only a history file's name ends in 'y', and its row also has its content in hex. The current timeline is not
+        // known in advance, and psql expands no variables in its arguments, so the right history file is picked below.
         var rows = Query(programs, "IDENTIFY_SYSTEM", $"""
             select name, case when name like '%y' then encode(pg_read_binary_file('pg_wal/' || name), 'hex') end
             from pg_ls_dir('pg_wal', false, false) name
@@ -48,18 +52,23 @@ internal sealed record UpstreamServer(string Connection, ulong System)
         if (rows.Find(row => row[0] == $"{System}") is not [_, var timeline, var lsn, _])
             throw new IOException("the server at that address has another database");
         var last = new WalPosition(ServerOptions.ParseNumber(timeline) ?? 0, WalText.ParseLsn(lsn));
+
+        // Timeline 1 has no history file.
         var historyHex = rows.Find(row => row[0] == WalFolder.HistoryName(last.Timeline))?[1];
         if (historyHex is null && last.Timeline != 1) throw new IOException($"its timeline {timeline} has no history");
         var history = WalText.ParseHistory(Encoding.UTF8.GetString(Convert.FromHexString(historyHex ?? "")), last);
+
+        // The standby needs nothing if it is not behind. Otherwise the server must still have the next segment.
         var needed = SegmentSentFrom(history, end, segmentSize);
         var hasNeededWal = last.Lsn <= end || rows.Exists(row => row[0] == needed);
         return new UpstreamWal(history, hasNeededWal);
     }
 
     /// <summary>
-    /// Returns the name of the file from which a server sends the WAL at that position. If the timeline forks within
-    /// that segment, the server reads the next timeline's file. If a second promotion followed within the same segment,
-    /// the server has renamed that file.
+    /// Returns the name of the segment file from which a server sends the WAL at the position. Normally that is the
+    /// file of the timeline that contains the position. But if that timeline ends within the same segment, the server
+    /// reads the next timeline's file instead. If a second promotion followed within the segment, the server has
+    /// renamed that file, so the name is not found there.
     /// </summary>
     public static string SegmentSentFrom(TimelineHistory history, ulong position, ulong segmentSize)
     {

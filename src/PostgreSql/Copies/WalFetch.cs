@@ -34,8 +34,9 @@ internal sealed class WalFetch(
         // The timeline whose history was last compared with the archive's; zero before the first comparison.
         var checkedTimeline = 0;
         var firstLsn = from - from % segmentSize;
-        // History files are installed in order, beginning with that of the timeline on which the fetch starts.
-        // history.Ends lists each timeline with the LSN at which it ends, oldest first.
+
+        // history.Ends lists each timeline with the LSN at which it ends, oldest first. The loop installs the history
+        // files in order, beginning with the file of the timeline on which the fetch starts.
         var firstTimeline = history.Ends.FirstOrDefault(end => end.Lsn >= from).Timeline;
         var lastTimelineWithHistoryFile = firstTimeline - 1;
         for (var lsn = firstLsn; ; lsn += segmentSize)
@@ -48,6 +49,7 @@ internal sealed class WalFetch(
             var mustFetch = forcesFirstSegment && lsn == firstLsn;
             var isOnPrimary = isBeingWritten || namesOnPrimary.Contains(name);
             if (isOnPrimary && !mustFetch) return null;
+            // Only a forced first segment can still be incomplete here.
             if (isBeingWritten) throw CompleteSegmentAndCreateError();
             if (lsn - firstLsn >= MaxBytes) return lsn;
             if (segmentTimeline != checkedTimeline)
@@ -65,7 +67,7 @@ internal sealed class WalFetch(
 
             Install(file, name, control);
             // Install the history files only after the segment. A server that has a timeline's history file but none of
-            // its WAL is stuck if that timeline is then abandoned (CopyDetails.HasHistoryWithoutWal).
+            // that timeline's WAL would be stuck if the timeline were then abandoned.
             for (; lastTimelineWithHistoryFile < checkedTimeline; lastTimelineWithHistoryFile++)
                 InstallHistory(lastTimelineWithHistoryFile + 1);
         }
@@ -73,8 +75,8 @@ internal sealed class WalFetch(
 
     /// <summary>
     /// Makes the primary complete the segment that it is writing, so that the segment can be fetched. A standby needs
-    /// that segment if there were two promotions within it, because no other file has the WAL of the first timeline. An
-    /// idle primary would not complete it by itself before the standby is given up and copied anew.
+    /// this if two promotions fell within the segment, because no other file then has the WAL between them. An idle
+    /// primary would leave the segment incomplete until the standby had been given up and copied anew.
     /// </summary>
     /// <returns>The exception that ends this run. The next run finds the segment.</returns>
     private IOException CompleteSegmentAndCreateError()

@@ -1,8 +1,8 @@
 namespace Ocf.PostgreSql;
 
 /// <summary>
-/// Finds WAL on this node that may be missing from the archive: in the current data, in the archive queue, and in what
-/// repairs and earlier restores have set aside.
+/// Finds WAL (PostgreSQL's write-ahead log) on this node that may be missing from the archive. It searches the current
+/// data, the archive queue, and the old data that repairs and earlier restores have set aside.
 /// </summary>
 /// <param name="extraFolders">Further folders, which are searched last.</param>
 internal sealed class LocalWal(ServerPaths paths, params string[] extraFolders)
@@ -14,13 +14,18 @@ internal sealed class LocalWal(ServerPaths paths, params string[] extraFolders)
         {
             var queue = new ArchiveQueue(paths);
             string[] roots = [paths.InHome(PreviousData.SetAside), Disks.AgentPathIn(paths.Wal, PreviousData.SetAside)];
-            var aside = roots.SelectMany(ServerFiles.ListEntries).OrderDescending(StringComparer.Ordinal)
-                .SelectMany(place => new[] { place, $"{place}/data/pg_wal", $"{place}/wal" });
-            return [paths.Wal, queue.OwnFolder, queue.InheritedFolder, .. aside, .. extraFolders];
+            var setAsideEntries = roots.SelectMany(ServerFiles.ListEntries).OrderDescending(StringComparer.Ordinal);
+            // WAL files may lie directly in a set-aside folder, or in one of these two subfolders.
+            var setAsideFolders =
+                setAsideEntries.SelectMany(entry => new[] { entry, $"{entry}/data/pg_wal", $"{entry}/wal" });
+            return [paths.Wal, queue.OwnFolder, queue.InheritedFolder, .. setAsideFolders, .. extraFolders];
         }
     }
 
-    /// <summary>Whether the text is a real history file, as opposed to the placeholder of a skipped timeline.</summary>
+    /// <summary>
+    /// Whether the text is a real timeline history file, whose lines have fields separated by tabs. The placeholder
+    /// file for a skipped timeline has no tab.
+    /// </summary>
     public static bool IsHistory(string? text) => text?.Contains('\t') == true;
 
     /// <summary>Returns the text of that timeline's history file in the folder; null if it has no real one.</summary>
@@ -34,7 +39,8 @@ internal sealed class LocalWal(ServerPaths paths, params string[] extraFolders)
         Folders.Select(each => ReadHistoryIn(each, timeline)).FirstOrDefault(text => text is not null);
 
     /// <summary>
-    /// Returns the local file that has the most WAL of that segment and database, or null if there is none.
+    /// Returns the local file that has the most WAL of the named segment, or null if there is none. Only files of the
+    /// database that <paramref name="control"/> describes count.
     /// </summary>
     public string? FindSegment(string name, ControlFile control)
     {
@@ -56,6 +62,7 @@ internal sealed class LocalWal(ServerPaths paths, params string[] extraFolders)
     /// </summary>
     public static long CountWrittenBytes(string file, string name, ControlFile control)
     {
+        // A page's header holds the page's position in the WAL (xlp_pageaddr) at this offset.
         const int pageAddressOffset = 8;
         try
         {
@@ -69,6 +76,7 @@ internal sealed class LocalWal(ServerPaths paths, params string[] extraFolders)
                 var offset = segment.Position - page.Length;
                 var address = BitConverter.ToUInt64(page, pageAddressOffset);
                 firstAddress ??= address;
+                // A page that does not continue from the first one is left over from the file's earlier use.
                 if (address != firstAddress.Value + (ulong)offset) break;
                 // The unwritten end of a page consists of zeros.
                 written = offset + page.AsSpan().LastIndexOfAnyExcept((byte)0) + 1;

@@ -3,8 +3,9 @@ using Ocf.Real;
 namespace Ocf.PostgreSql;
 
 /// <summary>
-/// Copies WAL from the running servers on other nodes into the folder of a restore. While the archive fails, a former
-/// primary or a standby may have the only copy of a file. A server that does not answer counts as one without the file.
+/// Copies PostgreSQL's write-ahead log (WAL) from the running servers on other nodes into the folder of a restore. If
+/// archiving has been failing, a former primary or a standby may have the only copy of a WAL file. A server that does
+/// not answer counts as one without the file.
 /// </summary>
 /// <param name="control">The control file of the data on which the WAL is replayed.</param>
 internal sealed class RemoteWal(
@@ -42,6 +43,8 @@ internal sealed class RemoteWal(
             if (!TryRequest(() => source.TryFetchSegment(name, control.SegmentSize, download))) continue;
             var bytes = LocalWal.CountWrittenBytes(download, name, control);
             if (bytes <= bestBytes) continue;
+
+            // This is the longest copy so far. Flush it to disk, and then move it into place.
             using (var segment = File.OpenHandle(download))
                 DurableFile.Sync((int)segment.DangerousGetHandle(), download);
             Disks.Rename(download, Path.Combine(_folder, name));

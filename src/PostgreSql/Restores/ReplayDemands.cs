@@ -16,6 +16,7 @@ internal sealed class ReplayDemands
     public void Add(WalRecord record)
     {
         _walBytes += (long)(record.End.Lsn - record.Start);
+        // Only a tablespace with an absolute path needs a folder outside the data directory.
         if (record.CreatedTablespace is ['/', ..] folder) _tablespaces.Add(folder);
         if (record.IsPrepare)
         {

@@ -3,6 +3,10 @@ using Ocf.Resources;
 namespace Ocf.PostgreSql;
 
 /// <summary>The chain of PostgreSQL timelines along which a restore replays the WAL.</summary>
+/// <remarks>
+/// PostgreSQL begins a new timeline at each promotion or restore. A timeline's history file lists its ancestors, and
+/// the position at which each of them ended. The archive may hold several branches, of which a restore follows one.
+/// </remarks>
 /// <param name="Timeline">The last timeline of the chain.</param>
 /// <param name="Text">The content of that timeline's history file.</param>
 /// <param name="NewestArchived">The highest timeline in the archive, in any history.</param>
@@ -11,18 +15,21 @@ internal sealed record RestoreHistory(int Timeline, string Text, int NewestArchi
     /// <summary>The parsed history. Its last timeline has no end.</summary>
     public TimelineHistory Forks { get; } = WalText.ParseHistory(Text, new(Timeline, ulong.MaxValue));
 
-    /// <summary>Chooses the history to follow, from the history files in the archive and on the copies.</summary>
+    /// <summary>
+    /// Chooses the history to follow: the newest one in the archive that continues the database's known position, or,
+    /// without such a position, the backup. If there is none, the restore stays on the timeline of that starting point.
+    /// </summary>
     /// <param name="known">
-    /// A position that the history is known to reach; its timeline is zero if nothing is known.
+    /// A WAL position that the database is known to have reached; its timeline is zero if there is none.
     /// </param>
     /// <param name="isAbandoned">
     /// Whether an earlier restore has abandoned the known history, so that no later timeline continues it.
     /// </param>
     /// <param name="backupStart">The start position of the newest backup.</param>
     /// <param name="targetTime">
-    /// The target time. If nothing is known, timelines begun by restores after this time are not followed.
+    /// The time to restore to. Without a known position, timelines begun by restores after this time are not followed.
     /// </param>
-    /// <param name="readLocal">Reads a history file of this database from a copy.</param>
+    /// <param name="readLocal">Reads a timeline's history file from a running copy; null if no copy has it.</param>
     public static RestoreHistory Find(
         ArchiveReader archive, ControlFile control, WalPosition known, bool isAbandoned, WalPosition backupStart,
         long targetTime,
@@ -71,6 +78,7 @@ internal sealed record RestoreHistory(int Timeline, string Text, int NewestArchi
                 path, timeline == Timeline ? Text : WalText.DeriveAncestorHistoryFile(timeline, Text));
         }
 
+        // Write the placeholders for the remaining numbers up to highestUsed.
         new WalFolder(walFolder).SkipTimelines(currentTimeline: 1, highestUsed + 1);
     }
 

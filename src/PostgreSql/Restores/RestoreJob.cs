@@ -7,10 +7,15 @@ namespace Ocf.PostgreSql;
 /// may be killed at any point.
 /// </summary>
 /// <remarks>
-/// <see cref="Check"/> stages a backup next to the present data, and reads its WAL to find the exact end of the replay.
-/// <see cref="Run"/> then stops the server, adds the WAL that was written since, sets the present data aside, installs
-/// the staged data, and has a server recover it onto a new timeline. If the backup cannot be staged while the present
-/// data is in place, <see cref="Run"/> does the staging too.
+/// <list type="number">
+/// <item><see cref="Check"/> stages a backup, that is, fetches it into a folder next to the present data. It then
+/// searches the WAL for the exact position at which the replay must end, and leaves the result in
+/// <c>preparation.Prepared</c>.</item>
+/// <item><see cref="Run"/> stops the server, and extends the search to the WAL that was written since the check.</item>
+/// <item>It sets the present data aside, and installs the staged data.</item>
+/// <item>It starts a server that replays the WAL and begins a new timeline.</item>
+/// </list>
+/// If the backup cannot be staged while the present data is in place, <see cref="Run"/> does the staging too.
 /// </remarks>
 internal sealed class RestoreJob(
     ServerPaths paths, ManagedServer server, DataJobSteps jobSteps, ProcedureFacts facts,
@@ -43,7 +48,8 @@ internal sealed class RestoreJob(
         else
         {
             var prepared = source.Prepare();
-            // The search through the WAL has noted what the replay will demand: tablespaces and disk space.
+            // While it read the WAL, the search has noted in Demands which tablespaces and how much disk space the
+            // replay will need.
             prepared.Search.Demands.CheckTablespaces();
             // The amount of WAL that is known to exist beyond what the search has read.
             var laterWalBytes = Math.Max(0, (long)facts.Known.End.Lsn - (long)prepared.Search.End.Lsn);
@@ -57,7 +63,8 @@ internal sealed class RestoreJob(
     {
         preparation.AwaitCleanUp();
         server.Stop(ManagedServer.Timeout);
-        // After an interrupted attempt, put the previous data back and begin again.
+        // A ReplacementMark on disk shows that an earlier attempt was interrupted after it set the data aside. Put that
+        // data back and begin again.
         ReplacementMark.Read(paths)?.PutBack(paths);
         var archiveQueue = new ArchiveQueue(paths);
         archiveQueue.EnqueueReady();
@@ -80,26 +87,29 @@ internal sealed class RestoreJob(
         Install(prepared.Staged);
         var timeline = Recover(prepared.History, end, restoreCommand, prepared.Search.Demands);
 
-        // Arrange for the replayed WAL that the archive lacks, and the new timeline's history file, to be archived.
-        // Files that were queued for another database must not be archived for this one.
+        // Queue for archiving the replayed WAL that the archive lacks. If the backup is of another database (it has
+        // another system identifier), first drop the queued files, because they belong to the replaced database.
         var isOtherDatabase = prepared.Control.System != facts.Record.System;
         if (isOtherDatabase) archiveQueue.Abandon();
         foreach (var segment in prepared.Supply.UnarchivedBefore(end)) archiveQueue.Add(segment);
         // The agent's queue now has what the archive lacks, so the server's own archiver must not send it again.
         archiveQueue.MarkDone(archiveQueue.ReadyNames);
+
+        // Archive the new timeline's history file too, with the restore as its stated reason.
         var historyFile = Path.Combine(paths.Wal, WalFolder.HistoryName(timeline));
         ServerFiles.WriteIfChanged(
             historyFile, WalText.WithRestoreAsReason(File.ReadAllText(historyFile), DateTime.UtcNow));
         archiveQueue.MarkReady(WalFolder.HistoryName(timeline));
+
         SwitchWalSegment();
         var endOfWal = StopsAtEndOfWal(prepared.Search) ? prepared.Search.End : (WalPosition?)null;
         replacementMark.Complete(paths, new RestoreResult(end, prepared.History.Timeline, lastCommit, endOfWal));
     }
 
     /// <summary>
-    /// Whether the replay ends because the WAL has run out, and not at a point that the operator has named. A finished
-    /// search has reached such a point. So has a search for a restore point, or for the exact time of a commit,
-    /// although these two do not set <c>IsFinished</c>.
+    /// Whether the replay ends because the WAL has run out, and not at a point that the operator has named. The replay
+    /// ends at a named point if the search has finished, if the target time is exactly that of the last commit, or if
+    /// the target is a restore point.
     /// </summary>
     private bool StopsAtEndOfWal(TargetSearch search) => search is { IsFinished: false, EndsAtNamedCommit: false }
         && facts.Procedure.Goal.Target is not { Kind: RestoreTargetKind.RestorePoint };
@@ -129,6 +139,7 @@ internal sealed class RestoreJob(
     private int Recover(RestoreHistory history, WalPosition end, string restoreCommand, ReplayDemands demands)
     {
         var postmaster = new Postmaster(paths);
+        // The new timeline must get a number above all that the cluster's record or the archive already has.
         var highestUsed = Math.Max(facts.Record.Timeline, history.NewestArchived);
         // The server needs room for the prepared transactions of the WAL, and for those that the backup already has.
         var preparedTransactions = demands.MaxPrepared + ServerFiles.ListEntries(paths.InData("pg_twophase")).Length;
@@ -154,9 +165,9 @@ internal sealed class RestoreJob(
     }
 
     /// <summary>
-    /// Switches to a new WAL segment, so that the following promotion does not fork within the same one. After two
-    /// forks in one segment, the server has renamed a file that standbys need
-    /// (<see cref="UpstreamServer.SegmentSentFrom"/>). The server is stopped, so the statement is piped into
+    /// Switches to a new WAL segment. The restore has just forked a timeline, and the promotion that follows will fork
+    /// another. If both forks were in one segment, the server would rename a file that standbys need (see
+    /// <see cref="UpstreamServer.SegmentSentFrom"/>). The server is stopped, so the statement is piped into
     /// <c>postgres --single</c>.
     /// </summary>
     private void SwitchWalSegment() => jobSteps.Programs.Run(

@@ -3,16 +3,20 @@ using Ocf.Real;
 namespace Ocf.PostgreSql;
 
 /// <summary>
-/// Data staged next to the current copy, together with the search which shows that its WAL reaches the target of a
-/// restore.
+/// The result of preparing a restore: the backup staged next to the current copy, with its control file and history,
+/// the source of its WAL, and the search which shows that this WAL reaches the restore's target.
 /// </summary>
 internal sealed record PreparedRestore(
     StagedData Staged, ControlFile Control, RestoreHistory History, WalSupply Supply, TargetSearch Search);
 
 /// <summary>
-/// Tracks the files that the check of a restore prepares for the restore job. Only the keeper that fetched them trusts
-/// them, so after a power loss they are deleted and fetched again.
+/// Tracks the files that are fetched for a restore of a database from a backup.
 /// </summary>
+/// <remarks>
+/// A restore has two phases. The check fetches the backup and its WAL, and verifies them. The restore job then makes
+/// them the data of this copy. Only the keeper process that fetched the files trusts them, so after a power loss they
+/// are deleted and fetched again. A list file records the folders that must then be cleaned up.
+/// </remarks>
 /// <param name="cleanUp">The task that deletes the files of an earlier restore.</param>
 internal sealed class RestorePreparation(ServerPaths paths, Task cleanUp)
 {
@@ -35,6 +39,7 @@ internal sealed class RestorePreparation(ServerPaths paths, Task cleanUp)
         DurableFile.Delete(ListFileOf(paths));
     }
 
+    /// <summary>Waits until the files of an earlier restore are deleted. A failure of that task is ignored.</summary>
     public void AwaitCleanUp() => Task.WaitAny(cleanUp);
 
     /// <summary>
@@ -48,6 +53,7 @@ internal sealed class RestorePreparation(ServerPaths paths, Task cleanUp)
         return new StagedData(paths, tablespaces, StagedData.ForRestore);
     }
 
+    /// <summary>Adds to the list file the tablespace folders to which the backup command has written.</summary>
     public void RecordWrittenTablespaces(StagedData staged) =>
         File.AppendAllLines(
             ListFileOf(paths), staged.FindWrittenTablespaces().Select(folder => WrittenPrefix + folder));
@@ -60,6 +66,7 @@ internal sealed class RestorePreparation(ServerPaths paths, Task cleanUp)
         var inUse = OwnedFiles.TablespacesOf(paths.Data).Values;
         foreach (var line in ServerFiles.Read(ListFileOf(paths)).Split('\n'))
         {
+            // The folder follows the line's prefix. A written folder stays if the current data uses it as a tablespace.
             var folder = line.Split(' ', 2)[^1];
             if (line.StartsWith(StagedPrefix, StringComparison.Ordinal))
                 StagedData.Discard(folder, StagedData.ForRestore);

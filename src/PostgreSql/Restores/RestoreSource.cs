@@ -8,22 +8,30 @@ namespace Ocf.PostgreSql;
 /// and changes nothing of the present data, whose server may run meanwhile.
 /// </summary>
 /// <remarks>
-/// The replay starts from a base backup or, to undo the last restore, from the data which that restore has set aside.
-/// Either is first "staged", that is, copied to a folder next to the present data. A <see cref="TargetSearch"/> then
-/// reads the WAL from there on. If it does not find the target, the search is repeated from the next older backup.
 /// <para>
-/// <c>facts.Known</c> is what the cluster knows of the history to restore: the system identifier of its database, how
-/// far its WAL reaches, and whether an earlier restore has abandoned it. <c>facts.Record.System</c> identifies the
-/// present database, which may be another one. A goal without a <c>Target</c> restores to its <c>Time</c>.
+/// The replay starts from a base backup or, to undo the last restore, from the data which that restore has set aside.
+/// </para>
+/// <list type="number">
+/// <item><see cref="Prepare"/> "stages" that data, that is, copies it to a folder next to the present data.</item>
+/// <item>A <see cref="TargetSearch"/> reads the WAL from there on, until it finds the target of the restore.</item>
+/// <item>If the target is not found, the search is repeated from the next older backup.</item>
+/// <item>Later, <see cref="CatchUp"/> reads the WAL that has been written since.</item>
+/// </list>
+/// <para>
+/// Two databases may be involved, each with its own PostgreSQL system identifier (<c>System</c>). <c>facts.Record</c>
+/// describes the present database. <c>facts.Known</c> describes the history to restore: its database, how far its WAL
+/// reaches, and whether an earlier restore has abandoned it.
 /// </para>
 /// </remarks>
 internal sealed class RestoreSource(
     ServerPaths paths, CopyContext context, DataJobSteps jobSteps, ProcedureFacts facts, RestorePreparation preparation)
 {
     /// <summary>A standby may need a moment to receive the WAL that its primary has reported.</summary>
-    private static readonly TimeSpan StreamTimeout = TimeSpan.FromSeconds(5),
-        PollInterval = TimeSpan.FromMilliseconds(300);
+    private static readonly TimeSpan StreamTimeout = TimeSpan.FromSeconds(5);
 
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(300);
+
+    // What to restore to. A goal without a Target restores to its Time.
     private readonly DatabaseGoal _goal = facts.Procedure.Goal;
     private readonly BaseBackups _backups = new(paths, context.Options, jobSteps);
 
@@ -78,6 +86,7 @@ internal sealed class RestoreSource(
     /// </summary>
     public void FetchUnarchivedWal()
     {
+        // Only the staging folder is needed here, without any tablespaces.
         preparation.Stage([]);
         CreateRemoteWal(ControlFile.Read(paths)).FetchUnarchived();
     }
@@ -86,11 +95,14 @@ internal sealed class RestoreSource(
     public PreparedRestore Prepare() =>
         FindSetAsideData() is var (data, control) ? PrepareSetAsideData(data, control) : PrepareBackup();
 
-    /// <summary>Adds the WAL that has been written since the check.</summary>
+    /// <summary>
+    /// Continues the search with the WAL that has been written since <see cref="Prepare"/>, and returns the restore to
+    /// use from now on.
+    /// </summary>
     public PreparedRestore CatchUp(PreparedRestore prepared)
     {
         if (prepared.Search.IsFinished) return prepared;
-        // A failover since the check may have abandoned WAL that the search has read.
+        // A newer timeline means a failover, which may have abandoned WAL that the search has read. So start over.
         if (FindKnownEnd(prepared.Control).Timeline > prepared.History.Timeline) return Prepare();
         SearchWal(prepared);
         return prepared;
@@ -132,19 +144,23 @@ internal sealed class RestoreSource(
     {
         if (!context.Settings.HasBackups)
             throw new IOException("the data that was set aside is not usable on this node, and there are no backups");
-        // The history of this node's own copy, if it has one, rules out backups from abandoned timelines.
+        // First fetch the backup that looks best from this node's own timeline history, if it has a copy. That history
+        // rules out backups from abandoned timelines.
         var ownHistory = LocalWal.ReadHistoryIn(paths.Wal, facts.Known.End.Timeline) is { } text
             ? WalText.ParseHistory(text, facts.Known.End with { Lsn = ulong.MaxValue })
             : null;
         var stagedBackup = ChooseBackup(facts.Known.System, ownHistory, MaxBackupEnd) ?? throw CreateNoBackupError();
         var staged = Fetch(stagedBackup);
-        // pgBackRest can read the archive only with data of its database, so a backup had to be fetched first. The
-        // history in the archive may rule that backup out, so choose again. From here on there are two backups: the one
-        // whose files are staged, and the candidate whose WAL is searched. The candidate is fetched once it succeeds.
+
+        // Only now can the timeline history in the archive be read, because pgBackRest needs data of the archive's
+        // database for that. This history may rule out the staged backup, so choose again.
         var control = ControlFile.Read(paths with { Data = staged.Data });
         var history = FindHistory(staged, control, BackupLabel.ReadStart(staged.Data));
         var candidate = ChooseBackup(control.System, history.Forks, MaxBackupEnd) ?? throw CreateNoBackupError();
-        // A search may stop at this LSN, because the search from a newer backup has covered the WAL after it.
+
+        // Search the WAL after ever older candidates. A candidate need not be the staged backup; in that case it is
+        // fetched once its search has found the target. Each search may stop at searchEndLsn, because the search from a
+        // newer backup has covered the WAL after that.
         var searchEndLsn = ulong.MaxValue;
         while (true)
         {
@@ -204,7 +220,8 @@ internal sealed class RestoreSource(
         CheckRoom(backup.Bytes);
         try
         {
-            _backups.Fetch(backup, staged, new DataFolder(paths).MeasureSizes("").Sum(each => each.Bytes));
+            var presentDataBytes = new DataFolder(paths).MeasureSizes("").Sum(each => each.Bytes);
+            _backups.Fetch(backup, staged, estimatedBytes: presentDataBytes);
         }
         finally
         {
@@ -219,7 +236,7 @@ internal sealed class RestoreSource(
         var problem = _goal.Target is { Kind: RestoreTargetKind.Transaction or RestoreTargetKind.RestorePoint }
             ? $"{_goal.FormatRestoreTarget()} is not in the WAL of the present history after any backup"
             : $"there is no backup that leads to {_goal.FormatRestoreTarget()}";
-        return new IOException(context.Options.Stanza == ""
+        return new IOException(!UsesPgBackRest
             ? $"{problem} that '{DatabaseSettings.BackupKey}' gives"
             : $"{problem}, and none from before an upgrade counts; "
                 + $"see 'pgbackrest --stanza={context.Options.Stanza} info'");
@@ -269,6 +286,7 @@ internal sealed class RestoreSource(
             if (_goal.UndoesRestore && facts.Record.Restored is { Aside: not "" and var asideFolder }
                 && LocalWal.ReadHistoryIn(jobSteps.Previous.WalIn(asideFolder), timeline) is { } setAside)
                 return setAside;
+            // Fetch returns null on success, and otherwise the archive's refusal.
             var isInArchive = archive.Fetch(WalFolder.HistoryName(timeline)) is null;
             if (isInArchive) return File.ReadAllText(archive.FetchedFile);
             if (LocalWal.ReadHistoryIn(staged.Wal, timeline) is { } inBackup) return inBackup;
@@ -299,12 +317,15 @@ internal sealed class RestoreSource(
         var knownEnd = FindKnownEnd(control);
         var neededLsn = _goal.Target is { Kind: RestoreTargetKind.Lsn } target ? target.Number : knownEnd.Lsn;
         Directory.CreateDirectory(WalSupply.FolderOf(paths));
-        // Other nodes may deliver only the segments that end by this LSN. The segment that the primary still writes
-        // must come from this node's own stream. Otherwise the check would pass on a node that cannot get the last
+
+        // Other nodes may deliver only the segments that end by remoteLimit. The segment that the primary still writes
+        // must come from this node's own stream. Otherwise the search would succeed on a node that cannot get the last
         // records once the other servers have stopped. Nobody writes an abandoned history, so it has no such limit.
         var remoteLimit = facts.Known.IsAbandoned ? ulong.MaxValue : knownEnd.Lsn;
         var remote = CreateRemoteWal(control);
         ReadAvailableWal();
+
+        // While this node's server runs, wait a little for it to receive the missing WAL.
         var waited = Stopwatch.StartNew();
         while (IsWalMissing() && IsServerRunning && waited.Elapsed < StreamTimeout)
         {
@@ -316,10 +337,28 @@ internal sealed class RestoreSource(
         if (IsWalMissing()) throw CreateMissingWalError(
             search,
             $"before {DatabaseCopyFormatter.FormatLsn(neededLsn)}{DescribeHolder(knownEnd)}: {supply.GapDescription}");
+        CheckNoFurtherWalExists(prepared, archive, knownEnd);
+
+        bool IsWalMissing() => !search.IsFinished && search.End.Lsn < neededLsn;
+
+        // Reads the available WAL, and continues whenever another node delivers a segment that was missing.
+        void ReadAvailableWal()
+        {
+            do supply.Feed(search, archive);
+            while (IsWalMissing() && supply.NamesAtEndOf(search, remoteLimit).Any(remote.TryFetchSegment));
+        }
+    }
+
+    /// <summary>
+    /// Called when the WAL has run out before the target. Throws unless the search has reached the true end of the WAL.
+    /// </summary>
+    private void CheckNoFurtherWalExists(PreparedRestore prepared, ArchiveReader archive, WalPosition knownEnd)
+    {
+        var (_, control, history, supply, search) = prepared;
         try
         {
-            // The WAL has run out before the target. That is its true end if it reached a known position and ended in
-            // this node's own copy. In any other case the archive might have more, behind a gap or an outage.
+            // The end is certain if the WAL has reached a known position, and has ended in this node's own copy. In any
+            // other case the archive might have more, behind a gap or an outage.
             var isEndKnown = knownEnd != default;
             if (!supply.EndsInPresentData || !isEndKnown)
                 supply.CheckArchiveEnds(archive, history.NewestArchived);
@@ -336,15 +375,6 @@ internal sealed class RestoreSource(
         if (hasTargetTime && !hasCopy)
             throw CreateMissingWalError(
                 search, $"before {_goal.FormatRestoreTarget()}, and no copy shows whether commits are missing");
-
-        bool IsWalMissing() => !search.IsFinished && search.End.Lsn < neededLsn;
-
-        // Reads the available WAL, and continues whenever another node delivers a segment that was missing.
-        void ReadAvailableWal()
-        {
-            do supply.Feed(search, archive);
-            while (IsWalMissing() && supply.NamesAtEndOf(search, remoteLimit).Any(remote.TryFetchSegment));
-        }
     }
 
     private RemoteWal CreateRemoteWal(ControlFile control) => new(paths, context, control, jobSteps.Cancellation);

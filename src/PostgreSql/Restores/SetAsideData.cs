@@ -1,8 +1,8 @@
 namespace Ocf.PostgreSql;
 
 /// <summary>
-/// The data that an earlier restore has set aside on this node. A restore that returns to it copies it like a backup,
-/// so that a failure or a power loss leaves it unchanged.
+/// The previous data of a database, which an earlier restore moved aside on this node. A later restore can go back to
+/// this data. That restore copies the data instead of moving it, so that a failure or a power loss cannot damage it.
 /// </summary>
 /// <param name="place">The path to which <see cref="PreviousData.MoveDataAway"/> has moved the data.</param>
 internal sealed class SetAsideData(ServerPaths paths, string place)
@@ -13,10 +13,13 @@ internal sealed class SetAsideData(ServerPaths paths, string place)
     /// </summary>
     private static readonly string[] NotCopied = ["pg_wal", "pg_replslot"];
 
+    // The set-aside data directory. Files can be renamed only within a mount, so it is on the mount of the live data.
     private readonly string _data = Path.Combine(Disks.GetPathOnSameMount(paths.Data, paths, place), "data");
 
+    /// <summary>The original folder of each tablespace, by OID.</summary>
     public Dictionary<string, string> Tablespaces => OwnedFiles.TablespacesOf(_data);
 
+    /// <summary>The bytes that a copy needs in each destination: the data directory, and each tablespace.</summary>
     public (string Folder, long Bytes)[] Sizes =>
     [
         (paths.Data, OwnedFiles.Data(_data).Bytes),
@@ -24,8 +27,8 @@ internal sealed class SetAsideData(ServerPaths paths, string place)
     ];
 
     /// <summary>
-    /// Returns the control file, or null if the data is gone or unusable as it is: an operator runs a server on it or
-    /// has changed its links, or it needs crash recovery.
+    /// Returns the control file, or null if the data cannot be used as it is. That is so if the data is gone, a server
+    /// runs on it, it is an unrecovered backup, the folder of a tablespace is missing, or it needs crash recovery.
     /// </summary>
     public ControlFile? ReadControlFile()
     {
@@ -41,6 +44,7 @@ internal sealed class SetAsideData(ServerPaths paths, string place)
             : null;
     }
 
+    /// <summary>Copies the data and its tablespaces to the staging folders of a restore.</summary>
     public void CopyTo(StagedData staged, DataJobSteps work)
     {
         staged.Check();

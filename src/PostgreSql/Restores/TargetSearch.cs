@@ -3,15 +3,19 @@ using Ocf.Resources;
 namespace Ocf.PostgreSql;
 
 /// <summary>
-/// Finds the last WAL record that a restore should replay, given the records in order. PostgreSQL's own search for a
-/// target time stops just before the first later commit. By then it has already replayed a DROP DATABASE that belongs
-/// to that commit, and if there is no later commit it fails. This search instead stops just after the last commit
-/// before the target.
+/// Finds the last WAL record that a restore should replay, given the records in order. For a target time, the replay
+/// stops just after the last commit up to that time. PostgreSQL's own search is not used, because it stops only just
+/// before the next commit. By then it has already replayed any DROP DATABASE that belongs to that next commit, and if
+/// there is no next commit, it fails.
 /// </summary>
 /// <remarks>
-/// The goal's <c>Target</c> is an LSN, a transaction, a restore point, or <c>SetAside</c>, which returns to the data
-/// that the last restore has replaced and replays all its WAL. A null <c>Target</c> means that the goal is its
-/// <c>Time</c>. A restore point never finishes the search, because the last one of that name counts.
+/// The kinds of <c>goal.Target</c>, and where the replay stops for each:
+/// <list type="bullet">
+/// <item>Null: the target is the time <c>goal.Time</c>, as described above.</item>
+/// <item>An LSN or a transaction: at the record that reaches the LSN, or that ends the transaction.</item>
+/// <item>A restore point: at the last one of that name, so the search goes on after a match.</item>
+/// <item><c>SetAside</c>, which returns to the data that the last restore replaced: at the end of the WAL.</item>
+/// </list>
 /// </remarks>
 /// <param name="goal">The restore that the operator has asked for.</param>
 /// <param name="origin">
@@ -91,8 +95,8 @@ internal sealed class TargetSearch(DatabaseGoal goal, ReplayOrigin origin, ulong
         if (record.IsCommit) _lastCommitTime = record.TransactionTime ?? 0;
 
         var wasConsistent = ConsistentAt is not null;
-        // The origin may state the LSN that makes the data consistent. Otherwise that LSN is null, the comparison is
-        // false, and the data becomes consistent with the record that marks the end of this backup.
+        // The data becomes consistent at the LSN that the origin states (the comparison is false if it states none), or
+        // with the record that marks the end of this backup. Such a record names the LSN at which its backup began.
         var reachesStatedLsn = record.End.Lsn >= origin.ConsistentAt;
         var reachesConsistency = reachesStatedLsn || record.EndedBackupStart == origin.Start.Lsn;
         if (reachesConsistency) ConsistentAt ??= End.Lsn;

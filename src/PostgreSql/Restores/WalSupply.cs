@@ -4,15 +4,23 @@ using Ocf.Resources;
 namespace Ocf.PostgreSql;
 
 /// <summary>
-/// Supplies the WAL segments of one history to a restore, from the archive or from this node. Archived segments are
-/// deleted once the target search has read them, and the server fetches them again during recovery. All other segments
-/// are kept in a folder, from which the server copies them.
+/// Supplies the WAL segments of one timeline history to a restore, from the archive or from this node.
 /// </summary>
 /// <param name="control">The control file of the data on which the WAL is replayed.</param>
 /// <remarks>
-/// A segment's "number" is its position in the WAL divided by the segment size. Its "name" also has a timeline, so a
-/// segment in which the history forks has several names. A fetch from the archive returns null on success, and
-/// otherwise an <c>ArchiveRefusal</c>, which says why it failed.
+/// A restore uses this class in three steps:
+/// <list type="number">
+/// <item>
+/// <see cref="Feed"/> passes the WAL's records to the "search", which looks for the position at which the restore must
+/// end. Each segment is first put into the restore's folder. A segment from the archive is deleted again once it has
+/// been read, because the server can fetch it itself. All other segments stay in the folder for the server.
+/// </item>
+/// <item>If the WAL runs out first, <see cref="CheckArchiveEnds"/> makes sure that the archive has no more.</item>
+/// <item><see cref="CutOffAt"/> truncates the last segment, and builds the command that feeds the server.</item>
+/// </list>
+/// A segment's "number" is its position in the WAL divided by the segment size. Its "name" begins with eight digits for
+/// the timeline, so a segment in which the history forks has several names. A fetch from the archive returns null on
+/// success, and otherwise an <c>ArchiveRefusal</c>, which says why it failed.
 /// </remarks>
 internal sealed class WalSupply(ServerPaths paths, ControlFile control, TimelineHistory history, LocalWal localWal)
 {
@@ -42,7 +50,10 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     /// <summary>The name of the last segment that the archive has delivered.</summary>
     private string? _lastArchived;
 
-    /// <summary>Why there is no more WAL, as a part of a message.</summary>
+    /// <summary>
+    /// Why there is no more WAL, as a part of a message. If the WAL ran out in a segment that the archive delivered,
+    /// then that segment is damaged.
+    /// </summary>
     public string GapDescription => _lastRequest switch
     {
         { Refusal: null } => $"{GetSegmentNames(_lastRequest.Number)[0]} in the archive is damaged",
@@ -52,12 +63,17 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
             $"this node has only a part of {refusal.Name}, and the archive does not give it ({refusal})",
     };
 
-    /// <summary>Whether the WAL has ended in the segment that this node's copy writes or receives.</summary>
+    /// <summary>
+    /// Whether the last segment came from the WAL folder of this node's current copy, which may still be writing it.
+    /// </summary>
     public bool EndsInPresentData => Path.GetDirectoryName(_lastRequest.LocalFile) == paths.Wal;
 
     public static string FolderOf(ServerPaths paths) => Disks.AgentPathIn(paths.Wal, "restored-wal");
 
-    /// <summary>Whether the file is a complete, intact segment with that name of the control file's database.</summary>
+    /// <summary>
+    /// Whether the file is a complete and intact segment that matches its name, and belongs to the database that the
+    /// control file describes.
+    /// </summary>
     public static bool IsSegmentOf(ControlFile control, string file, string name) =>
         (ulong)new FileInfo(file).Length == control.SegmentSize && ArchiveQueue.IsIntact(file, name)
         && !ArchiveQueue.IsForeign(file, control.System, name);
@@ -74,7 +90,8 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
 
     /// <summary>
     /// Returns the names of the segments in which the next record of the search may lie: the one in which the search
-    /// has ended, and the one that was requested last. Leaves out a segment that does not end by the limit.
+    /// has ended, and the one that was requested last. Leaves out a segment that extends beyond the LSN
+    /// <paramref name="limit"/>.
     /// </summary>
     public IEnumerable<string> NamesAtEndOf(TargetSearch search, ulong limit)
     {
@@ -107,6 +124,7 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
         List<ArchiveRefusal> refusals = [firstRefusal];
 
         // A later segment in the archive would show a gap. Probe at growing distances, and wherever the history forks.
+        // Each end of a timeline is a fork, except the last, which is the end of the history.
         var forks = history.Ends.SkipLast(1).Select(end => end.Lsn / _segmentSize)
             .Where(number => number > _lastRequest.Number);
         var laterNumbers = LookAheadOffsets.Select(step => _lastRequest.Number + step).Union(forks);
@@ -132,14 +150,17 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     }
 
     /// <summary>
-    /// Cuts the WAL off at that position, so that the server ends exactly there, and on that timeline. The segment may
-    /// have come from a later timeline, whose first file repeats the end of its parent.
+    /// Cuts the WAL off at <paramref name="end"/>, so that the server stops exactly there, and on that timeline.
     /// </summary>
     /// <returns>The <c>restore_command</c> for the server.</returns>
     public string CutOffAt(WalPosition end, ArchiveReader archive, string archiveCommand)
     {
+        // The end is exclusive, so the last segment is the one that holds the byte before it.
         var number = (end.Lsn - 1) / _segmentSize;
         ProvideSegment(number, archive);
+
+        // The segment may have come from a later timeline, whose first file repeats the end of its parent timeline. So
+        // give the file the name that it has on the timeline of the end.
         var lastName = ArchivedRange.NameOf(end with { Lsn = number * _segmentSize }, _segmentSize);
         var providedName =
             Array.Find(GetSegmentNames(number), name => File.Exists(PathOf(name)))
@@ -152,6 +173,12 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
             RandomAccess.SetLength(segment, (long)_segmentSize);
         }
 
+        return BuildRestoreCommand(lastName, archiveCommand);
+    }
+
+    /// <summary>Builds the shell command with which the server gets each segment up to the last one.</summary>
+    private string BuildRestoreCommand(string lastName, string archiveCommand)
+    {
         // The command refuses history files, and segments whose names sort after the last one.
         var refuseOthers = $"case %f in *.history) exit 1;; esac; [ ! %f \\> {lastName} ] || exit 1; ";
 

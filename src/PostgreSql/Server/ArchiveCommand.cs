@@ -11,7 +11,8 @@ internal static partial class ArchiveCommand
     public static bool TryRun(ServerPaths paths, string command, string file, CancellationToken cancellation)
     {
         var name = Path.GetFileName(file);
-        // Tools that archive in parallel find their work by the status files next to the WAL file.
+        // Tools that archive in parallel find their work by the status files in archive_status, a folder beside the WAL
+        // file. So mark the file as ready there while the command runs.
         var status = Path.Combine(Directory.CreateDirectory($"{file}/../archive_status").FullName, $"{name}.ready");
         File.WriteAllText(status, "");
         try
@@ -25,10 +26,14 @@ internal static partial class ArchiveCommand
     }
 
     /// <summary>
-    /// Returns the arguments that run an operator's command in a shell. A daemon that the command leaves behind must
-    /// inherit neither our pipe nor the keeper's lock, for which a stop waits. pgBackRest's asynchronous mode is turned
-    /// off, because its daemon serves the server and would make us wait for a minute.
+    /// Returns the arguments that run an operator's command in a shell, in the data directory.
     /// </summary>
+    /// <remarks>
+    /// The command may leave a daemon behind. That daemon must not inherit this process's output pipe, so the output
+    /// goes to the log. It must not inherit the keeper's lock either, because a stop waits for that lock, so the shell
+    /// closes descriptor 3, which holds the lock. pgBackRest's asynchronous mode is turned off, because its daemon
+    /// serves the server and would delay this command for a minute.
+    /// </remarks>
     /// <param name="data">The data directory in which it runs.</param>
     /// <param name="log">The file to which it prints.</param>
     public static string[] WrapInShell(string data, string command, string log) =>
@@ -37,7 +42,10 @@ internal static partial class ArchiveCommand
         log,
     ];
 
-    /// <summary>Runs the command with that name for <c>%f</c> and that file for <c>%p</c>.</summary>
+    /// <summary>
+    /// Runs the command with <paramref name="name"/> for <c>%f</c> and the path of <paramref name="file"/> for
+    /// <c>%p</c>. Returns whether it succeeded.
+    /// </summary>
     public static bool TryRun(
         ServerPaths paths, string command, string name, string file, CancellationToken cancellation)
     {
@@ -52,6 +60,7 @@ internal static partial class ArchiveCommand
     public static string Expand(string command, string name, string file, string data) => PlaceholderPattern().Replace(
         command, each => each.Value switch { "%p" => Path.GetRelativePath(data, file), "%f" => name, _ => "%" });
 
+    /// <summary>Runs a program with its arguments, for at most <see cref="Timeout"/>.</summary>
     /// <returns>The exit code, which is above 125 if the command was killed for taking too long.</returns>
     public static int Run(ServerPaths paths, string[] command, CancellationToken cancellation)
     {
@@ -65,6 +74,7 @@ internal static partial class ArchiveCommand
         catch (IOException fault)
         {
             cancellation.ThrowIfCancellationRequested();
+            // A failure without an exit code of its own is reported as 255.
             return fault is ProgramFailure { ExitCode: > 0 and var code } ? code : byte.MaxValue;
         }
     }

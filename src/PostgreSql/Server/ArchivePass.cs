@@ -9,8 +9,8 @@ namespace Ocf.PostgreSql;
 /// </summary>
 /// <param name="History">The timeline history of the primary.</param>
 /// <param name="Range">
-/// The files that the primary has archived so far, with any among them that the archive has refused; null if there are
-/// none.
+/// The range of WAL files that the primary has archived so far; null if it has archived none. <c>Range.Refused</c>
+/// lists the files within that range which the archive did not accept.
 /// </param>
 /// <param name="Command">
 /// The archive command; empty if there is none, or if the server uses an <c>archive_library</c>.
@@ -82,9 +82,14 @@ internal sealed record ArchivePass(
 
         // Archive a file from before the range, and retry a refused one, of which the archive may have only a part.
         if (Range is null || Range.BeginsAfter(name) || isRefused) return false;
-        // Only the primary archives a file after the range. It has the file too, and two nodes must not write it at
-        // once.
-        if (Range.EndsBefore(name)) return !IsPrimary;
+        // A file after the range is not archived yet. A standby leaves it in the queue, because the primary has the
+        // file too, and two nodes must not write it at once. The primary archives it.
+        if (Range.EndsBefore(name))
+        {
+            var isLeftToPrimary = !IsPrimary;
+            return isLeftToPrimary;
+        }
+
         // The file lies within the range, so it is archived already.
         DurableFile.Delete(file);
         return true;
@@ -98,9 +103,13 @@ internal sealed record ArchivePass(
     {
         // The first eight digits of a segment's name are its timeline.
         var timeline = (int)WalText.ParseHex(segment[..8]);
+
+        // The ancestor is the newest timeline in the primary's history that is not newer than the segment's.
         var ancestor = History.Ends.LastOrDefault(end => end.Timeline <= timeline).Timeline;
-        var historyText =
-            ServerFiles.ReadIfAccessible(Path.Combine(Paths.Wal, WalFolder.HistoryName(History.Ends[^1].Timeline)));
+
+        // The history file of the primary's current timeline records which timelines were ended by a restore.
+        var currentTimeline = History.Ends[^1].Timeline;
+        var historyText = ServerFiles.ReadIfAccessible(Path.Combine(Paths.Wal, WalFolder.HistoryName(currentTimeline)));
         return WalText.ParseRestores(historyText).Any(restore => restore.Timeline == ancestor);
     }
 

@@ -4,9 +4,9 @@ using Ocf.Real;
 namespace Ocf.PostgreSql;
 
 /// <summary>
-/// Preserves WAL files that still have to be archived but that no server would archive. Every server starts as a
-/// standby, and a standby deletes such files, as does a repair of the data. The queue consists of hard links, because a
-/// stuck archive may have filled the disk.
+/// Preserves WAL files that still have to be archived but that no server would archive. Ocf starts every server as a
+/// standby, and a standby deletes such files, as does a repair of the data. The queue holds hard links instead of
+/// copies, because a stuck archive may already have filled the disk.
 /// </summary>
 /// <remarks>
 /// PostgreSQL keeps a status file for each WAL file: <c>NAME.ready</c> while it waits for the server's own archiver,
@@ -26,11 +26,11 @@ internal sealed class ArchiveQueue(ServerPaths paths)
     /// <summary>The folder for files that an earlier primary may not have archived.</summary>
     public string InheritedFolder => Disks.AgentPathIn(paths.Wal, "inherited");
 
-    /// <summary>The folder for files that no restore along the primary's history needs.</summary>
+    /// <summary>The folder for unarchived files that are not needed to restore the primary's history.</summary>
     public string AbandonedFolder =>
         Disks.GetPathOnSameMount(paths.Wal, paths, paths.InHome("set-aside/wal-unarchived"));
 
-    /// <summary>The folder for files that the archive has refused, and is only presumed to have.</summary>
+    /// <summary>The folder for files that the archive has refused, presumably because it has them already.</summary>
     public string RefusedFolder => Disks.GetPathOnSameMount(paths.Wal, paths, paths.InHome("set-aside/wal-refused"));
 
     /// <summary>The queued files, in WAL order.</summary>
@@ -61,15 +61,19 @@ internal sealed class ArchiveQueue(ServerPaths paths)
     public static bool IsIntact(string file, string? intendedName = null)
     {
         const int addressOffset = 8;
+        const int timelineDigits = 8;
         const int segmentNameLength = 24;
         var name = intendedName ?? Path.GetFileName(file);
         // Other files, such as history files, have no address to check.
         if (name.Length != segmentNameLength) return true;
         return ReadHeaderField(file, addressOffset) is { } address
-            && name[8..] == WalFolder.GetSegmentSuffix(address, (ulong)new FileInfo(file).Length);
+            && name[timelineDigits..] == WalFolder.GetSegmentSuffix(address, (ulong)new FileInfo(file).Length);
     }
 
-    /// <summary>Whether a segment is of another database, such as one that an operator has moved away.</summary>
+    /// <summary>
+    /// Whether a segment belongs to another database, such as one that an operator has moved away. The header of each
+    /// segment has PostgreSQL's system identifier, which is compared with <paramref name="system"/>.
+    /// </summary>
     public static bool IsForeign(string file, ulong system, string? intendedName = null)
     {
         const int systemOffset = 24;
@@ -90,7 +94,10 @@ internal sealed class ArchiveQueue(ServerPaths paths)
             EnqueueReady();
     }
 
-    /// <summary>Queues WAL files that an earlier primary may not have archived, unless they already wait.</summary>
+    /// <summary>
+    /// Queues WAL files that an earlier primary may not have archived. Files that already wait for the server's
+    /// archiver, or in <see cref="OwnFolder"/>, are skipped.
+    /// </summary>
     public void Inherit(IEnumerable<string> names) =>
         Enqueue(
             [.. names.Except(ReadyNames).Where(each => !File.Exists(Path.Combine(OwnFolder, each)))], InheritedFolder);

@@ -7,8 +7,13 @@ namespace Ocf.PostgreSql;
 /// success. That success may be false: with <c>archive-push-queue-max</c>, pgBackRest drops WAL when too much waits.
 /// </summary>
 /// <remarks>
-/// A segment that has failed is a suspect. Once the archiver is done with it, it gets a marker: an empty file with its
-/// name. The marker remains until the segment can be fetched from the archive, or the operator deletes the marker.
+/// <list type="number">
+/// <item>When archiving a segment fails, <see cref="Observe"/> notes the segment as a suspect.</item>
+/// <item>When a suspect no longer waits for the archiver, it gets a marker: an empty file with the segment's
+/// name.</item>
+/// <item><see cref="Advance"/> tries to fetch each marked segment from the archive, and deletes the marker if that
+/// works. Otherwise <see cref="Fault"/> warns until a later fetch works, or the operator deletes the marker.</item>
+/// </list>
 /// </remarks>
 internal sealed class ArchiveReadBack(ServerPaths paths)
 {
@@ -41,31 +46,33 @@ internal sealed class ArchiveReadBack(ServerPaths paths)
     public void Observe(string failureCount, string lastFailed, string lastArchived, ulong segmentSize)
     {
         var queue = new ArchiveQueue(paths);
-        // Ignore the first observation. The statistics outlast a restart, so its failure may be of a segment so old
-        // that the archive has rightly deleted it since.
+        // Ignore the first observation. The statistics outlast a restart, so they may show the failure of a segment
+        // so old that the archive has rightly deleted it since.
         if (_previous is var (countBefore, archivedBefore) && failureCount != countBefore
             && WalFolder.IsSegment(lastFailed))
         {
             _suspects.Add(lastFailed);
+
             // Several segments may fail and be dropped between two observations, and only the last failure is visible.
-            // So also suspect the preceding segment, if this server has archived it since the last observation. The
-            // first eight digits of a name are its timeline.
+            // So also suspect the preceding segment, if this server has archived it since the last observation.
             var precedingSegment = GetPreviousSegmentName(lastFailed, segmentSize);
-            var isOfThisServer = archivedBefore.StartsWith(precedingSegment[..8], StringComparison.Ordinal)
-                || queue.IsDone(precedingSegment);
-            if (isOfThisServer && string.CompareOrdinal(precedingSegment, archivedBefore) > 0)
-                _suspects.Add(precedingSegment);
+            var timeline = precedingSegment[..8];
+            var wasArchivingTimeline = archivedBefore.StartsWith(timeline, StringComparison.Ordinal);
+            var isArchivedByThisServer = wasArchivingTimeline || queue.IsDone(precedingSegment);
+            var isAfterLastObservation = string.CompareOrdinal(precedingSegment, archivedBefore) > 0;
+            if (isArchivedByThisServer && isAfterLastObservation) _suspects.Add(precedingSegment);
         }
 
         _previous = (failureCount, lastArchived);
-        // ReadyNames are the segments that still wait for the archiver.
+
+        // Mark each suspect that is not among the ReadyNames, the segments that still wait for the archiver.
         foreach (var name in _suspects.Except(queue.ReadyNames).ToList())
         {
             _suspects.Remove(name);
             if (ServerFiles.ListEntries(_markerFolder).Length >= MaxMarkers) continue;
             Directory.CreateDirectory(_markerFolder);
             ServerFiles.WriteIfChanged(Path.Combine(_markerFolder, name), text: "");
-            _sinceFetch.Reset();
+            _sinceFetch.Reset(); // Lets the next fetch start without a pause.
         }
     }
 
@@ -101,7 +108,7 @@ internal sealed class ArchiveReadBack(ServerPaths paths)
         return name[..8] + WalFolder.GetSegmentSuffix(start - Math.Min(start, segmentSize), segmentSize);
     }
 
-    /// <summary>Deletes the marker if the archive gives its segment.</summary>
+    /// <summary>Fetches the marker's segment from the archive, and deletes the marker if that works.</summary>
     private bool TryConfirm(string marker, ArchiveTool reader, CancellationToken cancellation)
     {
         if (reader.Fetch(Path.GetFileName(marker), cancellation, paths.InHome("read-back")) is not { } file)

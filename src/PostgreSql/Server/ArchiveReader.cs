@@ -2,7 +2,9 @@ using System.Text.RegularExpressions;
 
 namespace Ocf.PostgreSql;
 
-/// <summary>The result of an archive command that delivered no file.</summary>
+/// <summary>The result of an archive command that did not deliver the file <paramref name="Name"/>.</summary>
+/// <param name="Name">The name of the requested file.</param>
+/// <param name="ExitCode">The command's exit code, or <see cref="Unusable"/>.</param>
 /// <param name="Output">The command's output, as one line.</param>
 internal sealed record ArchiveRefusal(string Name, int ExitCode, string Output)
 {
@@ -117,12 +119,13 @@ internal sealed partial class ArchiveReader(
     {
         if (!UsesPgBackRest) return refusal.ExitCode > MaxOrdinaryExitCode;
         if (refusal.ExitCode != PgBackRestNotFound) return true;
+        // pgBackRest says "not found", but a repository that failed may have the file.
         return WalFolder.IsSegment(refusal.Name) && RepositoryErrorPattern().IsMatch(refusal.Output);
     }
 
     /// <summary>
-    /// Returns a refusal whose answer differs from that of the majority, even on a retry; null if there is none. There
-    /// may be no majority, as when the command never prints the same text twice. The answers then prove nothing.
+    /// Returns a refusal that differs from the majority, even on a retry; null if there is none. Refusals are compared
+    /// by a signature, such as the exit code. If no signature has a majority, they prove nothing, and null is returned.
     /// </summary>
     private ArchiveRefusal? FindOutlier(List<ArchiveRefusal> refusals, Func<ArchiveRefusal, string> getAnswer)
     {

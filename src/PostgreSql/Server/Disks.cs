@@ -29,8 +29,9 @@ internal static partial class Disks
         Path.Combine(folder, AgentFolderName, NotCopiedPrefix + name);
 
     /// <summary>
-    /// Returns a path to which files of <paramref name="folder"/> can be renamed. That is <paramref name="inHome"/>, a
-    /// path in the agent's home folder, if both are on the same mount. Otherwise it is a path inside the folder itself.
+    /// Returns a path to which files of <paramref name="folder"/> can be renamed, which works only within one mount.
+    /// The result is <paramref name="inHome"/>, a path in the agent's home folder, if that folder is on the same mount
+    /// as <paramref name="folder"/>. Otherwise it is the corresponding path inside <paramref name="folder"/>.
     /// </summary>
     public static string GetPathOnSameMount(string folder, ServerPaths paths, string inHome) =>
         GetMount(folder) == GetMount(paths.Home)
@@ -38,8 +39,8 @@ internal static partial class Disks
             : AgentPathIn(folder, Path.GetRelativePath(paths.Home, inHome));
 
     /// <summary>
-    /// Identifies the mount of a path. The results are equal exactly where a rename works, so they differ for two
-    /// mounts of one device, and for two subvolumes.
+    /// Identifies the mount of a path. A file can be renamed from one path to another exactly if their results are
+    /// equal. The mount id tells two mounts of one device apart, and the device tells two subvolumes apart.
     /// </summary>
     public static (ulong? Device, string Mount) GetMount(string path)
     {
@@ -78,6 +79,7 @@ internal static partial class Disks
     /// </summary>
     public static (DiskRoom Room, string? Warning) MeasureRoom(ServerPaths paths)
     {
+        // The copy's folders are the data directory, the WAL folder, and the tablespaces, which pg_tblspc links to.
         var folders = ServerFiles.ListEntries(paths.InData("pg_tblspc")).Prepend(paths.Wal).Prepend(paths.Data);
         // The values of DiskRoom are ordered from enough to full, so the maximum is the worst.
         var (folder, space) = folders

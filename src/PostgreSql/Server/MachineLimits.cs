@@ -47,7 +47,8 @@ internal sealed class MachineLimits(ServerPaths paths, string config, Func<strin
         // the server tries first, so it is used only on a machine that has none.
         var usesCommitLimit = ServerFiles.ReadIfAccessible("/proc/sys/vm/overcommit_memory").Trim() == StrictOvercommit
             && ReadMemInfo("HugePages_Total") == 0;
-        var availableMegabytes = (usesCommitLimit ? ReadMemInfo("CommitLimit") : ReadMemInfo("MemTotal")) >> 10;
+        var availableKilobytes = usesCommitLimit ? ReadMemInfo("CommitLimit") : ReadMemInfo("MemTotal");
+        var availableMegabytes = availableKilobytes >> 10;
         return availableMegabytes > 0 && neededMegabytes > availableMegabytes
             ? $"the server would need {neededMegabytes} MB of shared memory, and this machine has "
                 + $"{availableMegabytes} MB: "
@@ -73,6 +74,7 @@ internal sealed class MachineLimits(ServerPaths paths, string config, Func<strin
         var folderToTest = Directory.Exists(folder) ? folder : Path.GetDirectoryName(folder.TrimEnd('/')) ?? "/";
         try
         {
+            // Run throws if 'test -w' finds that the folder is not writable.
             new ServerPrograms(paths).Run("test", "-w", folderToTest);
             return null;
         }

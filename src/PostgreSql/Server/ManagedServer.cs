@@ -100,6 +100,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     public bool IsArchiving => _sinceShutdown.IsRunning && _sinceShutdown.Elapsed < Postmaster.ArchiverTimeout
         && ProcessEntry.Find(_processId) is not null;
 
+    /// <summary>Whether the postmaster's process is gone, or was never started.</summary>
     public bool HasEnded => ProcessEntry.Find(_processId) is null;
 
     /// <summary>Whether the server has an upstream to stream from.</summary>
@@ -250,6 +251,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         else Stop(TimeSpan.Zero);
     }
 
+    /// <summary>Stops the server entirely, reaps the postmaster's process, and clears the upstream.</summary>
     public void Stop(TimeSpan cleanStopTimeout)
     {
         Dispose();
@@ -369,6 +371,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         Launch(_raisedLimits);
     }
 
+    /// <summary>Stops any running server, and resets the state and the files for a new start.</summary>
     private void PrepareStart(SyncRule rule, string upstream)
     {
         if (_processId != 0) Stop(TimeSpan.Zero);
@@ -377,7 +380,9 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         IgnoresReloads = false;
         Attach(upstream);
         EnsureStandbySignal();
+        // Delete the history files of timelines that have no WAL here, because a standby would try to recover to them.
         new WalFolder(paths.Wal).DeleteTimelinesAfter(timeline: null);
+        // Remove the limits that were noted in the server's files, which would override the operator's settings.
         ServerLimits.RemoveNote(paths);
         OperatorSettings.Check();
     }
@@ -421,8 +426,13 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         ServerFiles.Edit(_hbaFile, text => ReplicationLogin.AddHbaRules(text, getContext(), AllowsUpgradeLogins));
 
     /// <summary>Whether a session shows the wanted settings; null if there is no session.</summary>
-    private bool? ShowsSettings() => Sessions.TryQuery($"""
-        select current_setting('{ServerSettings.Stamp}'), current_setting('synchronous_standby_names'),
-            current_setting('primary_conninfo')
-        """)?[0].SequenceEqual([_stamp, DesiredSettings.StandbyNames, DesiredSettings.Upstream]);
+    private bool? ShowsSettings()
+    {
+        var rows = Sessions.TryQuery($"""
+            select current_setting('{ServerSettings.Stamp}'), current_setting('synchronous_standby_names'),
+                current_setting('primary_conninfo')
+            """);
+        if (rows is null) return null;
+        return rows[0].SequenceEqual([_stamp, DesiredSettings.StandbyNames, DesiredSettings.Upstream]);
+    }
 }

@@ -55,7 +55,10 @@ internal sealed class OperatorSettings(ServerPaths paths, Func<ServerOptions> ge
             CurrentFile, $"include {ServerSettings.Quote(paths.Config)}\ninclude {ServerSettings.Quote(CommonFile)}\n");
     }
 
-    /// <summary>Has the server read a setting, to test whether the configuration loads, and sets the error.</summary>
+    /// <summary>
+    /// Tests whether the configuration loads, by running the server's program to print one setting. Sets
+    /// <see cref="Error"/>.
+    /// </summary>
     public void Check()
     {
         try
@@ -78,10 +81,15 @@ internal sealed class OperatorSettings(ServerPaths paths, Func<ServerOptions> ge
     {
         const int nameColumn = 0, settingColumn = 1, fileColumn = 2, errorColumn = 3;
         var rows = query("select name, setting, sourcefile, error from pg_file_settings order by seqno");
-        // A setting that only waits for a restart has an error here too, so an error needs a real check.
+        // The query also reports an error for a setting that only waits for a restart. So let Check decide whether an
+        // error is real, and whether an earlier error has been fixed.
         if (Error != "" || rows.Exists(row => row[errorColumn] != "")) Check();
-        // Save nothing if a line could not be parsed, or if the server is running on the saved settings themselves.
-        if (Error != "" || rows.Exists(row => row[nameColumn] == "" || row[fileColumn] == SavedFile)) return;
+        if (Error != "") return;
+
+        var hasUnparsableLine = rows.Exists(row => row[nameColumn] == "");
+        var isRunningOnSavedSettings = rows.Exists(row => row[fileColumn] == SavedFile);
+        if (hasUnparsableLine || isRunningOnSavedSettings) return;
+
         // Leave out the agent's own settings, and those of ALTER SYSTEM.
         ServerFiles.WriteIfChanged(SavedFile, string.Concat(
             from row in rows

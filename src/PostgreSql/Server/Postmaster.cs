@@ -133,6 +133,8 @@ internal sealed class Postmaster(ServerPaths paths)
         {
             if (cleanStopTimeout > TimeSpan.Zero && TryShutDown(cleanStopTimeout))
                 WaitFor(() => !BelongsToServer(id), ArchiverTimeout);
+
+            // These signals do nothing if the clean stop has ended the server.
             Signal(ImmediateStop);
             Signal(Libc.Continue);
             WaitFor(() => !BelongsToServer(id), StopGrace);
@@ -184,6 +186,7 @@ internal sealed class Postmaster(ServerPaths paths)
     private static void TerminateConsumers(int id)
     {
         foreach (var sender in ServerProcess.GetChildren(id)[ServerProcess.Sender])
+            // The process title of a WAL sender names the role that has logged in. Standbys use the replication role.
             if (!sender.Arguments[0].Contains($"{ServerProcess.Sender} {ReplicationLogin.Role} "))
                 sender.Signal(Terminate);
     }

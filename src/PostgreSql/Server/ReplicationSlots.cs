@@ -4,19 +4,24 @@ using Ocf.Resources;
 namespace Ocf.PostgreSql;
 
 /// <summary>
-/// Maintains the physical replication slots. Each copy has a slot for every node, so that the next primary has the WAL
-/// that an absent node needs. A primary's own slot stays at the last checkpoint that all copies have, from which
-/// <c>pg_rewind</c> reads. The slots on the standbys follow that slot.
+/// Maintains the physical replication slots, each of which makes a server keep its WAL from some position on. Each copy
+/// has a slot for every node, so that the next primary has the WAL that an absent node needs.
 /// </summary>
+/// <remarks>
+/// The primary also has a slot for its own node. That slot stays at the last checkpoint that all copies have, because
+/// <c>pg_rewind</c> reads the WAL from there. The primary publishes the position of that slot, and each standby
+/// advances its own slots to that position.
+/// </remarks>
 internal sealed class ReplicationSlots(Func<string, List<string[]>> query, NodeId self)
 {
     /// <summary>The SQL clauses that select the agent's own slots.</summary>
     private const string FromOurSlots = "from pg_replication_slots where slot_name ~ '^ocf_[0-9]+$'";
 
     /// <summary>
-    /// Ensures that exactly these nodes have a usable slot. A slot that the server has given up at
-    /// <c>max_slot_wal_keep_size</c> cannot be used again, and is recreated. So is a former primary's slot that retains
-    /// <c>hot_standby_feedback</c> state, which would block vacuum on the new primary.
+    /// Ensures that exactly these nodes have a usable slot: drops the unwanted and unusable slots, and then creates the
+    /// missing ones. A slot is unusable if the server has given it up at <c>max_slot_wal_keep_size</c>. On a standby
+    /// that was once the primary, a slot is also unusable if it retains <c>hot_standby_feedback</c> state (an
+    /// <c>xmin</c>), which would block vacuum on the new primary.
     /// </summary>
     public void EnsureSlotsFor(NodeSet nodes)
     {
@@ -34,7 +39,7 @@ internal sealed class ReplicationSlots(Func<string, List<string[]>> query, NodeI
     /// Advances the primary's own slot to its last checkpoint, once all other slots have passed that checkpoint.
     /// </summary>
     /// <param name="unarchived">
-    /// The position from which the next primary may have to archive. The slot stops there.
+    /// The position from which the next primary may have to archive WAL. The slot is not advanced beyond it.
     /// </param>
     /// <returns>The position from which the standbys are to keep WAL.</returns>
     public string AdvanceOnPrimary(ulong unarchived)

@@ -7,8 +7,13 @@ namespace Ocf.PostgreSql;
 /// server that wrote its WAL.
 /// </summary>
 /// <remarks>
-/// The "note" is a set of lines that the agent appends to <c>postgresql.auto.conf</c> to record the limits that it has
-/// chosen; see <see cref="WriteNoteForBackups"/>.
+/// The agent passes limits to the server on the command line or in its own files, and a backup contains neither. So
+/// the agent also appends them to <c>postgresql.auto.conf</c>. These lines are called the "note", for example:
+/// <code>
+/// max_connections = '200'
+/// ocf.limits = 'max_connections=200'
+/// </code>
+/// The last line, the marker, identifies the agent's lines. A comment would not do: <c>ALTER SYSTEM</c> drops comments.
 /// </remarks>
 internal static partial class ServerLimits
 {
@@ -56,9 +61,8 @@ internal static partial class ServerLimits
     }
 
     /// <summary>
-    /// Records the limits that the agent has chosen in <c>postgresql.auto.conf</c> (the "note"). A backup has none of
-    /// the agent's files, and could not be recovered without these limits. The setting <c>ocf.limits</c> lists them,
-    /// because <c>ALTER SYSTEM</c> drops comments.
+    /// Appends the note with the limits that the agent has chosen, without which a backup could not be recovered. Does
+    /// nothing if there is a note already. <paramref name="query"/> runs SQL on the server, and returns the rows.
     /// </summary>
     public static void WriteNoteForBackups(ServerPaths paths, Func<string, List<string[]>> query)
     {

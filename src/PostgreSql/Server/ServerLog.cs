@@ -32,9 +32,11 @@ internal static class ServerLog
             CopyStep.Adopt => "take the new data",
             CopyStep.PutBack => "put the former data back",
             CopyStep.Resume(var rule) => $"resume as the primary, and {Describe(rule)}",
+            // The copy cannot follow its upstream: either it has diverged at a known position, or WAL is missing.
             CopyStep.Reject({ } fork) => $"its WAL has diverged at {DatabaseCopyFormatter.FormatLsn(fork)}",
             CopyStep.Reject => "the upstream has removed WAL that it needs",
             CopyStep.Kill => "kill the standby, which stands still, lacks a disk or heads for an unused timeline",
+            // The copy gets a new id and keeps its data.
             CopyStep.Renew => "it has less WAL than it has reported, and counts as another copy",
             CopyStep.Apply(var rule) => Describe(rule),
             CopyStep.Promote(var timeline, var rule) => $"promote to timeline {timeline}, and {Describe(rule)}",
@@ -43,6 +45,7 @@ internal static class ServerLog
 
         string NameOf(NodeId node) => Array.Find(context.Nodes, each => each.Id == node)?.Name ?? "a removed node";
 
+        // Describes which standbys the primary waits for before it confirms a commit.
         string Describe(SyncRule rule)
         {
             if (rule.IsAlone) return "commit alone";

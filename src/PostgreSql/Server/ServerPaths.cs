@@ -27,6 +27,7 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
     /// </summary>
     public string Home => Data + ".ocf";
 
+    /// <summary>The folder of the write-ahead log.</summary>
     public string Wal => InData("pg_wal");
 
     public string ConfigFolder => Path.GetDirectoryName(Config) ?? "/";
@@ -36,6 +37,7 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
 
     public string Log => InHome("server.log");
 
+    /// <summary>The file that stores <see cref="Owner"/>.</summary>
     public string OwnerFile => InHome("resource");
 
     /// <summary>
@@ -44,7 +46,9 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
     /// </summary>
     public string PermitFile => InHome("next-version");
 
-    /// <summary>The resource that has started this copy last; empty if none has.</summary>
+    /// <summary>
+    /// The id of the resource whose agent last started this copy. Empty if the agent has never started it.
+    /// </summary>
     public string Owner => ServerFiles.ReadIfAccessible(OwnerFile).Trim();
 
     public bool HasData => File.Exists(InData("PG_VERSION"));
@@ -61,6 +65,8 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
     public static ServerPaths Find(CopyContext context, string root = "")
     {
         var options = context.Options;
+
+        // Keep the layouts that fit the configured version and program folder.
         var layouts = ListLayouts(root).Where(each => Matches(each.Version, options.Version))
             .OrderByDescending(each => each.Version).ToList();
         if (options.Programs is { } configuredPrograms)
@@ -213,9 +219,9 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
             .Select(each => $"{each}/postgresql.conf");
         return debianConfigs.FirstOrDefault(each => ReadConfiguredData(each) == data, configInData);
 
-        // Release 0.4.0 of the agent did not follow includes. If only an included file of Debian's configuration names
-        // the data directory, that release missed it and started the copy with configInData. Such a copy must keep that
-        // file, so includes are ignored for a copy that the agent has already started.
+        // For compatibility with release 0.4.0, includes are ignored once the agent has started a copy. That release
+        // did not follow includes. If only an included file named the data directory, it did not find Debian's
+        // configuration, and started the copy with configInData. Such a copy must go on using configInData.
         string? ReadConfiguredData(string config) =>
             wasStartedByAgent ? ReadDataDirectoryWithoutIncludes(config) : ReadDataDirectory(config);
     }

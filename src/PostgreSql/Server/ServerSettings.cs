@@ -11,6 +11,7 @@ namespace Ocf.PostgreSql;
 /// Generates the configuration file that the server starts with: first the agent's defaults, then an include of the
 /// operator's unchanged <c>postgresql.conf</c>, then the settings that replication depends on.
 /// </summary>
+/// <param name="SlotSize">The value of <c>max_slot_wal_keep_size</c>.</param>
 /// <param name="IncludedFile">
 /// The operator's configuration file to include; see <see cref="OperatorSettings.UsableFile"/>.
 /// </param>
@@ -19,7 +20,10 @@ namespace Ocf.PostgreSql;
 /// The synchronous replication rule, which says which standbys a commit waits for. On a standby it names no real
 /// standby, so that no commit is acknowledged if somebody promotes the server by hand.
 /// </param>
-/// <param name="MayRecycle">False turns <c>wal_recycle</c> off; see <see cref="ArchiveQueue.IsEmpty"/>.</param>
+/// <param name="MayRecycle">
+/// False turns <c>wal_recycle</c> off. That is needed while <see cref="ArchiveQueue"/> holds links to WAL segments,
+/// because recycling a segment would overwrite the linked file too.
+/// </param>
 internal sealed partial record ServerSettings(
     NodeId Self, string Port, string SlotSize, string IncludedFile, string Upstream, SyncRule Rule,
     bool MayRecycle = true)
@@ -68,8 +72,9 @@ internal sealed partial record ServerSettings(
 
     /// <summary>
     /// The nodes that could become the next primary; null unless the database has logical replication slots that
-    /// survive a failover. The consumers of those slots get no WAL before the standbys on these nodes have it.
-    /// Otherwise a consumer could be ahead of the new primary, and would skip what that writes at the same positions.
+    /// survive a failover. A consumer of such a slot gets WAL only after the standbys on these nodes have it.
+    /// Otherwise the consumer could be ahead of the next primary, and would skip the WAL that the next primary writes
+    /// at the same positions.
     /// </summary>
     public NodeSet? Successors { get; init; }
 

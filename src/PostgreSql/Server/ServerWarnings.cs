@@ -6,6 +6,7 @@ namespace Ocf.PostgreSql;
 /// Finds conditions that harm clients now or at the next failover, although the server runs and replicates. Each check
 /// returns the text of its warning, or null if there is nothing to report.
 /// </summary>
+/// <param name="query">Runs SQL on the local server, and returns the rows with each column as text.</param>
 internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyContext context, bool isPrimary)
 {
     /// <summary>
@@ -112,6 +113,7 @@ internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyCon
     /// </summary>
     private string? CheckWalSenders()
     {
+        // Every other node may be making a new copy at the same time.
         var neededSenders = 2 * (context.Nodes.Length - 1);
         var row = query("select current_setting('max_wal_senders'), current_setting('wal_sender_timeout')")[0];
         var maxSenders = row[0];

@@ -7,8 +7,13 @@ namespace Ocf.PostgreSql;
 /// A snapshot of a running server's settings. It shows which settings wait for a restart, which are overridden by
 /// <c>ALTER SYSTEM</c>, and which differ from those of another copy.
 /// </summary>
+/// <remarks>
+/// "Limits" are the settings such as <c>max_connections</c> that a standby needs at least as high as its primary. The
+/// agent passes them to the server itself (see <see cref="ServerLimits"/>), so they are surveyed separately.
+/// </remarks>
 internal sealed class SettingsSurvey
 {
+    /// <summary>The name under which the digest lists the client authentication rules.</summary>
     private const string HbaRulesKey = "pg_hba.conf";
 
     /// <summary>Settings that are specific to a node, and are not compared between copies.</summary>
@@ -25,27 +30,22 @@ internal sealed class SettingsSurvey
     /// </param>
     public SettingsSurvey(Func<string, List<string[]>> query, ServerPaths paths, string commonFile)
     {
-        var notedLimits = ServerLimits.ReadNotedLimits(paths);
-        // The name, value and file of each configuration line, except the limits that the agent has recorded itself.
-        var lines = query("select lower(name), setting, sourcefile from pg_file_settings order by seqno")
-            .FindAll(row => row[2] != paths.AutoConfig || !notedLimits.Contains($"{row[0]}={row[1]}"));
+        var lines = QueryConfigurationLines(query, paths);
         var limits = ServerLimits.Read(query, lines).ToList();
-        // The columns are the name, the value, whether a restart is pending, and whether the operator's files set a
-        // value other than the default.
-        var rows = query("""
-            select name, reset_val, pending_restart, source = 'configuration file'
-                and reset_val is distinct from boot_val and sourcefile <> current_setting('config_file')
-            from pg_settings where pending_restart or source = 'configuration file'
-            """).FindAll(row => !ServerSettings.IsOwned(row[0]) && !limits.Exists(each => each.Name == row[0]));
-        var pendingSettings = rows.Where(row => row[2] == "t").Select(row => row[0]);
+
+        // Leave out the limits, and the other settings that the agent controls.
+        var settings = QuerySettings(query).FindAll(
+            setting => !ServerSettings.IsOwned(setting.Name) && !limits.Exists(limit => limit.Name == setting.Name));
+        var pendingSettings = settings.Where(each => each.IsRestartPending).Select(each => each.Name);
         var pendingLimits = limits.Where(each => each.Running != each.Wanted).Select(each => each.Name);
         PendingRestart = [.. pendingSettings.Concat(pendingLimits).Order(StringComparer.Ordinal)];
         LowersLimits = limits.Exists(each => each.Running > each.Wanted);
         OverriddenSetting = FindOverriddenSetting(lines, commonFile, paths);
 
-        foreach (var row in rows.Where(row => row[3] == "t" && !NodeSpecificSettings.Contains(row[0])))
-            _values[row[0]] = Hash(row[1]);
-        foreach (var (name, _, configured) in limits) _values[name] = $"{configured}";
+        // Collect the content of the digest.
+        foreach (var setting in settings.Where(each => each.IsCustomized && !NodeSpecificSettings.Contains(each.Name)))
+            _values[setting.Name] = Hash(setting.Value);
+        foreach (var (name, _, wanted) in limits) _values[name] = $"{wanted}";
         _values[HbaRulesKey] = Hash(query("""
             select string_agg(concat_ws(' ', type, database, user_name, address, netmask, auth_method, options), ','
                 order by line_number) from pg_hba_file_rules
@@ -75,6 +75,32 @@ internal sealed class SettingsSurvey
         if (digest == "") return [];
         var differingEntries = ownEntries.Except(otherEntries).Concat(otherEntries.Except(ownEntries));
         return differingEntries.Select(each => each.Split('=')[0]).Distinct().Order(StringComparer.Ordinal);
+    }
+
+    /// <summary>
+    /// Returns the name, value and file of each configuration line. Leaves out the lines in which the agent itself has
+    /// recorded the limits in <c>postgresql.auto.conf</c>.
+    /// </summary>
+    private static List<string[]> QueryConfigurationLines(Func<string, List<string[]>> query, ServerPaths paths)
+    {
+        var notedLimits = ServerLimits.ReadNotedLimits(paths);
+        return query("select lower(name), setting, sourcefile from pg_file_settings order by seqno")
+            .FindAll(row => row[2] != paths.AutoConfig || !notedLimits.Contains($"{row[0]}={row[1]}"));
+    }
+
+    /// <summary>
+    /// Returns the settings that come from a file or wait for a restart. A setting is customized if the operator's
+    /// files give it a value other than the default.
+    /// </summary>
+    private static List<(string Name, string Value, bool IsRestartPending, bool IsCustomized)> QuerySettings(
+        Func<string, List<string[]>> query)
+    {
+        var rows = query("""
+            select name, reset_val, pending_restart, source = 'configuration file'
+                and reset_val is distinct from boot_val and sourcefile <> current_setting('config_file')
+            from pg_settings where pending_restart or source = 'configuration file'
+            """);
+        return [.. rows.Select(row => (row[0], row[1], row[2] == "t", row[3] == "t"))];
     }
 
     /// <summary>

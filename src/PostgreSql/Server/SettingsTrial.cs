@@ -50,6 +50,7 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
                 var postmaster = new Postmaster(trialPaths);
                 Postmaster.WaitFor(() => serverTask.IsCompleted || postmaster.IsReady, ManagedServer.Timeout);
                 cancellation.ThrowIfCancellationRequested();
+                // A server that has ended already has failed to start.
                 if (serverTask.IsCompleted) return ExplainStartFailure(serverLog, setup);
                 if (CheckInSession(trialPaths, setup) is { } error) return error;
             }
@@ -59,6 +60,7 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
                 Task.WaitAny([serverTask], Postmaster.KillTimeout);
             }
 
+            // The trial cannot test the memory and the log folder, which the real server is using, so check them here.
             return new MachineLimits(paths, config, name => ReadSetting(trialPaths, config, name)).FindStartObstacle();
         }
         finally
@@ -73,8 +75,9 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
     {
         new ServerPrograms(paths, cancellation)
             .Run("initdb", "--no-sync", "--wal-segsize=1", "--auth=peer", "-D", trialPaths.Data);
-        // Link the files into the trial's data directory, so that relative paths find them. The file of ALTER SYSTEM is
-        // copied instead, because the limits that the agent has recorded there are removed from it below.
+        // Link the files into the trial's data directory, so that relative paths find them. The file of ALTER SYSTEM,
+        // postgresql.auto.conf, is copied instead, because RemoveNote changes it below: it removes the limits that the
+        // agent has recorded there.
         foreach (var entry in setup.Files)
         {
             var link = trialPaths.InData(Path.GetFileName(entry));
@@ -83,6 +86,8 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
         }
 
         ServerLimits.RemoveNote(trialPaths);
+
+        // The configuration consists of the agent's defaults, then the node's own file, then the settings under test.
         File.WriteAllText($"{folder}/settings", setup.Settings + "\n");
         string[] included =
             setup.NodeConfig is { } nodeConfig ? [nodeConfig, $"{folder}/settings"] : [$"{folder}/settings"];

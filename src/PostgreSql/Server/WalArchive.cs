@@ -3,15 +3,16 @@ using Ocf.Resources;
 
 namespace Ocf.PostgreSql;
 
-/// <summary>
-/// Keeps the operator's WAL archive free of gaps across failovers. A server archives only the WAL that it has written
-/// since its promotion. So the primary publishes how far it has archived, the replication slots of all copies retain
-/// the rest, and the next primary archives that. A former primary that returns adds what its successors lacked.
-/// </summary>
+/// <summary>Keeps the operator's archive of PostgreSQL's write-ahead log (WAL) free of gaps across failovers.</summary>
 /// <remarks>
-/// There are two queues. The server's own archiver handles the "ready" files. The agent archives the files of its own
-/// <see cref="ArchiveQueue"/>, and a "pass" is one background run over that queue; see <see cref="ArchivePass"/>. An
-/// "inherited" file is one that this node archives on behalf of a previous primary.
+/// A server archives only the WAL that it has written since its promotion. The agent closes the gap:
+/// <list type="number">
+/// <item>The primary publishes the range of files that it has archived. All copies retain the later WAL.</item>
+/// <item>After a failover, the new primary "inherits" the files after that range: it puts them in the agent's own
+/// <see cref="ArchiveQueue"/>. This queue is separate from the "ready" files of the server's archiver.</item>
+/// <item>A "pass" (<see cref="ArchivePass"/>) runs in the background, and archives the files of that queue.</item>
+/// <item>A previous primary that returns as a standby archives the files that its successors lacked.</item>
+/// </list>
 /// <para>
 /// The previous primary may have archived an inherited file already, and many archive commands refuse to overwrite. So
 /// a file that keeps failing while others succeed counts as "refused", and the archive is presumed to have it.
@@ -38,6 +39,8 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     private static readonly TimeSpan HangTimeout = TimeSpan.FromMinutes(2);
 
     private readonly ArchiveQueue _queue = new(paths);
+
+    /// <summary>Verifies that segments whose archiving has failed can later be fetched from the archive.</summary>
     private readonly ArchiveReadBack _readBack = new(paths);
 
     /// <summary>Runs while the queue has files.</summary>
@@ -47,8 +50,8 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     private readonly Stopwatch _sinceOldestChanged = new();
 
     /// <summary>
-    /// For each inherited file that keeps failing: one element for each failure that counts towards
-    /// <see cref="RefusalThreshold"/>. The element is the server's count of archived files at the time.
+    /// For each inherited file that keeps failing: the server's count of archived files at each of those failures.
+    /// Failures at the same count collapse, so the size of the set is what <see cref="RefusalThreshold"/> limits.
     /// </summary>
     private readonly Dictionary<string, HashSet<string>> _suspectedRefusals = [];
 
@@ -75,7 +78,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     /// <summary>The range that a primary publishes; null if it has no archive, or if each copy has its own.</summary>
     public ArchivedRange? Range { get; private set; }
 
-    /// <summary>The slots must keep the WAL from here on.</summary>
+    /// <summary>The WAL position from which the replication slots must keep the WAL, as it is not archived.</summary>
     public ulong RetainFromLsn { get; private set; }
 
     /// <summary>A warning about the archive for the status; null if there is none.</summary>
@@ -93,12 +96,19 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         if (_queue.IsEmpty) _sinceQueueFilled.Reset();
         else _sinceQueueFilled.Start();
         if (reader is not null) _readBack.Advance(reader, EnsureCancellationToken());
-        // Until a standby streams, it cannot tell which of its WAL is abandoned.
+
+        // A standby has work only if files are queued. It must also stream from the primary first, because until then
+        // it cannot tell which of its WAL the new timeline has abandoned.
         if (!isPrimary && (!local.IsStreaming || _queue.IsEmpty)) return;
+
+        // Check the server's own archiver.
         var archiver = ArchiverStatus.Read(query);
-        UnarchivedCount = isPrimary && archiver.Mode != "off" ? CountStuckFiles(archiver) : 0;
+        var isArchivingPrimary = isPrimary && archiver.Mode != "off";
+        UnarchivedCount = isArchivingPrimary ? CountStuckFiles(archiver) : 0;
         if (isPrimary && reader is not null)
             _readBack.Observe(archiver.Failures, archiver.LastFailed, archiver.LastArchived, archiver.SegmentSize);
+
+        // A standby adopts the published range in each round, and a primary once after its promotion.
         var history = new WalFolder(paths.Wal).ReadHistoryUpTo(new(local.NewestTimeline, ulong.MaxValue));
         var isNewTimeline = _rangeTimeline != local.NewestTimeline;
         if (!isPrimary || isNewTimeline)
@@ -107,19 +117,22 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
             _rangeTimeline = isPrimary ? local.NewestTimeline : 0;
         }
 
+        // Collect the result of a finished pass, and extend the range over the files that are archived now.
         if (_pass is { IsCompleted: true } finishedPass)
             EndPass(finishedPass, archiver, canReadArchive: reader is not null);
         if (isPrimary && Range is { } range) Range = ExtendRange(range, history, local.Position, archiver.SegmentSize);
         RetainFromLsn = Range?.EndLsn(archiver.SegmentSize) ?? ulong.MaxValue;
         if (_pass is not null || _queue.IsEmpty) return;
+
         // A suspected refusal is confirmed only while other files are archived, and an idle server archives none. So
-        // force a segment switch.
+        // force a segment switch, which gives the server a file to archive.
         var needsSegmentSwitch =
             isPrimary && Range is not null && _queue.ReadyNames is [] && HasUnconfirmedRefusal(archiver);
         if (needsSegmentSwitch)
             query("begin; select pg_current_xact_id(); commit; select pg_switch_wal()");
-        var pass = new ArchivePass(
-            paths, history, archiver.SegmentSize, Range, archiver.Command, isPrimary && archiver.Mode != "off")
+
+        // Start the next pass.
+        var pass = new ArchivePass(paths, history, archiver.SegmentSize, Range, archiver.Command, isArchivingPrimary)
         {
             System = local.System, Archive = reader,
         };
@@ -205,6 +218,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     /// <returns>The range that this primary continues from.</returns>
     private ArchivedRange InheritUnarchivedFiles(TimelineHistory history, ulong segmentSize)
     {
+        // The history file is the first file of the present timeline. An empty range begins and ends there.
         var historyFile = WalFolder.HistoryName(history.End.Timeline);
         var queued = _queue.Files.Select(Path.GetFileName).ToHashSet();
         // These are the files from before the present timeline, newest first.
@@ -220,9 +234,9 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         // Go back until a file is in the published range, or this copy lacks it. In the first case there is no gap.
         var inherited = names.TakeWhile(each => publishedRange.EndsBefore(each) && HasFile(each)).ToList();
         _queue.Inherit(inherited);
-        if (names.ElementAtOrDefault(inherited.Count) is not { } firstNotInherited
-            || !publishedRange.EndsBefore(firstNotInherited))
-            return publishedRange;
+        if (names.ElementAtOrDefault(inherited.Count) is not { } firstNotInherited) return publishedRange;
+        var hasGap = publishedRange.EndsBefore(firstNotInherited);
+        if (!hasGap) return publishedRange;
 
         // This copy lacks a file that is not archived either, so a new range starts after the gap.
         ServerLog.Write(
@@ -256,6 +270,8 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         var needed = byNeed[true];
         var unneeded = byNeed[false];
         _queue.Inherit(needed);
+
+        // Hide them all from the server's archiver, except the needed ones that already wait for it.
         _queue.MarkDone([.. unneeded, .. needed.Except(_queue.ReadyNames)]);
 
         bool IsEarlierAndNotDone(string name) =>
@@ -302,9 +318,9 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         if (canReadArchive || _archiverAtPassStart?.Failures != archiver.Failures) suspected.Clear();
         foreach (var name in _suspectedRefusals.Keys.Except(suspected).ToList()) _suspectedRefusals.Remove(name);
         // Note for each suspected file how many files the server had archived when it failed this time.
+        var archivedCount = _archiverAtPassStart?.Successes ?? "";
         foreach (var name in suspected)
-            _suspectedRefusals[name] =
-                [.. _suspectedRefusals.GetValueOrDefault(name, []), _archiverAtPassStart?.Successes ?? ""];
+            _suspectedRefusals[name] = [.. _suspectedRefusals.GetValueOrDefault(name, []), archivedCount];
     }
 
     private static string DescribeFailedFile(string file, ArchiverStatus archiver)

@@ -5,8 +5,8 @@ namespace Ocf.PostgreSql;
 /// <summary>
 /// How far a server could replay the WAL on its disk. This is determined from the files, without help from the server.
 /// </summary>
-/// <param name="TornBytes">See <see cref="CopyDetails.TornBytes"/>.</param>
-/// <param name="TargetTimeline">The oldest target timeline with which recovery gets that far.</param>
+/// <param name="TornBytes">The length of an unfinished record that follows the position.</param>
+/// <param name="TargetTimeline">The oldest recovery target timeline with which the server reaches the position.</param>
 internal sealed record WalEnd(WalPosition Position, ulong TornBytes, int TargetTimeline)
 {
     /// <summary>Finds the end of the valid WAL, reading from the last checkpoint.</summary>
@@ -18,9 +18,11 @@ internal sealed record WalEnd(WalPosition Position, ulong TornBytes, int TargetT
         while (true)
         {
             var checkpoint = control.Checkpoint;
-            var end = FindFurthestEnd(paths, control, checkpoint.Lsn < replayed.Lsn ? replayed : checkpoint);
+            var start = checkpoint.Lsn < replayed.Lsn ? replayed : checkpoint;
+            var end = FindFurthestEnd(paths, control, start);
             var reachesConsistency = end.Position.Lsn > checkpoint.Lsn && end.Position.Lsn >= control.ConsistentFrom;
-            // A restartpoint may have recycled segments during the reading. If the checkpoint has moved, read again.
+            // A running standby may have made a new checkpoint (a restartpoint) meanwhile, and recycled segments that
+            // were being read. If the checkpoint has moved, read the WAL again.
             control = ControlFile.Read(paths);
             if (control.Checkpoint == checkpoint) return reachesConsistency ? end : null;
         }
@@ -37,9 +39,11 @@ internal sealed record WalEnd(WalPosition Position, ulong TornBytes, int TargetT
         var furthest = new WalEnd(start, TornBytes: 0, start.Timeline);
         foreach (var history in wal.ReadHistoriesThrough(start))
         {
+            // The histories come newest first. Once they are older than the best end so far, none can lead further.
             if (history.End.Timeline < furthest.Position.Timeline) break;
             using var reader = new WalReader(paths.Wal, control, history);
             var end = reader.FindEnd(start);
+            // On a tie the later history wins, which is the one with the older target timeline.
             if (!end.Position.IsBehind(furthest.Position)) furthest = end;
         }
 

@@ -11,6 +11,12 @@ namespace Ocf.PostgreSql;
 /// Reads and validates WAL records as PostgreSQL's recovery does. <c>pg_waldump</c> is no substitute: it does not
 /// follow timeline switches, and reports the same error at the end of the WAL as for a file that it cannot read.
 /// </summary>
+/// <remarks>
+/// The write-ahead log (WAL) is a stream of bytes, and an LSN is an offset in it. The stream is stored in segment
+/// files, which consist of pages. Each page begins with a header, and a record may continue over several pages. Each
+/// record has a back link: the LSN of the record before it. The server reuses (recycles) old segment files, so stale
+/// records may follow the end of the valid WAL.
+/// </remarks>
 /// <param name="targetHistory">The history of the target timeline.</param>
 /// <param name="provideSegment">
 /// Called with the number of each segment before it is opened, to put its file into the folder.
@@ -103,13 +109,13 @@ internal sealed class WalReader(
         }
     }
 
+    public void Dispose() => CloseSegment();
+
     /// <summary>
     /// Syncs and closes the current segment. The sync is needed because a killed server may not have flushed the WAL
     /// that was read here, and the cluster relies on the reported position being durable. Segments that a callback
     /// provides are not synced.
     /// </summary>
-    public void Dispose() => CloseSegment();
-
     private void CloseSegment()
     {
         using var handle = _file?.Handle;
@@ -142,12 +148,14 @@ internal sealed class WalReader(
         // If the position is at the start of a page, skip the page's header.
         lsn = Math.Max(lsn, PageDataStart);
         var start = lsn;
+        // A record begins with its length, which includes its header.
         var length = BitConverter.ToUInt32(_page, (int)(lsn - _pageLsn));
         var checksum = uint.MaxValue;
         if (length < RecordHeaderSize) return null;
         for (var bytesRead = 0L; bytesRead < length;)
         {
-            if (lsn == _pageLsn + PageSize)
+            var isAtPageEnd = lsn == _pageLsn + PageSize;
+            if (isAtPageEnd)
             {
                 _reachedLsn = lsn;
                 if (!TryLoadPage(lsn)) return null;
@@ -160,10 +168,11 @@ internal sealed class WalReader(
             }
 
             // Read to the end of the page, but not past the end of the record's header, or of the record.
-            var remaining = (bytesRead < RecordHeaderSize ? RecordHeaderSize : length) - bytesRead;
+            var isInHeader = bytesRead < RecordHeaderSize;
+            var remaining = (isInHeader ? RecordHeaderSize : length) - bytesRead;
             var part = _page.AsSpan((int)(lsn - _pageLsn));
             part = part[..(int)Math.Min(part.Length, remaining)];
-            if (bytesRead < RecordHeaderSize) part.CopyTo(_header.AsSpan((int)bytesRead));
+            if (isInHeader) part.CopyTo(_header.AsSpan((int)bytesRead));
             else checksum = ReadBodyPart(checksum, part);
             bytesRead += part.Length;
             lsn += (ulong)part.Length;
@@ -212,6 +221,7 @@ internal sealed class WalReader(
     private bool TryLoadPage(ulong lsn)
     {
         var pageLsn = lsn - lsn % PageSize;
+        // The page is loaded already, unless the position is zero, which stands for "no page".
         if (pageLsn == _pageLsn) return pageLsn != 0;
         var isValid = OpenSegment(pageLsn / _segmentSize) is { } file
             && RandomAccess.Read(file, _page, (long)(pageLsn % _segmentSize)) == _page.Length

@@ -5,7 +5,8 @@ namespace Ocf.PostgreSql;
 
 /// <summary>A WAL record, with decoders for the contents that a restore needs to find its stopping point.</summary>
 /// <param name="End">Where the next record may begin, on the timeline of this one.</param>
-/// <param name="ResourceManagerId">The id of its resource manager.</param>
+/// <param name="Transaction">The id of the transaction that wrote the record.</param>
+/// <param name="ResourceManagerId">The id of the PostgreSQL subsystem ("resource manager") that wrote it.</param>
 /// <param name="Info">The flags. The upper four bits give the record's type within its resource manager.</param>
 /// <param name="Body">
 /// What follows the header, for the resource managers that matter here. The reader reuses this memory.

@@ -39,6 +39,7 @@ internal sealed record ActionCgroup(Cgroup ResourceGroup, Cgroup ActionGroup)
         var hasStopped = action == AgentAction.Stop.Word() && run.HasExited(AgentVerdict.Success);
         if (hasStopped && !await ResourceGroup.KillAsync().ConfigureAwait(false))
             run = run with { Outcome = AgentOutcome.TimedOut, Reason = "a process of the resource cannot be killed" };
+        // This removes the control groups of the resource and of its actions, but only those that are empty.
         ResourceGroup.TryRemove();
         onCompleted(run);
     }

@@ -13,7 +13,9 @@ namespace Ocf.Real;
 /// <param name="node">The name of this node.</param>
 /// <param name="commands">The helper commands that agents call.</param>
 /// <param name="socket">The local socket of this node; empty where no node runs.</param>
-/// <param name="cib">See <see cref="AgentEnvironment.Cib"/>.</param>
+/// <param name="cib">
+/// The CIB file (Pacemaker's XML configuration) that the helper commands use when no node runs; otherwise empty.
+/// </param>
 internal sealed class AgentHost(
     string root, string node, AgentCommands commands, ChildRunner children, string socket = "", string cib = "")
 {
@@ -48,8 +50,8 @@ internal sealed class AgentHost(
     private readonly ParameterFiles _parameterFiles = new();
 
     /// <summary>
-    /// The names of the services that are resources, separated by spaces, for the service agent. A unit that is a
-    /// resource has its own state in the cluster, so it does not count as a part of another unit.
+    /// The names of the system services that are cluster resources, separated by spaces. The service agent gets this
+    /// list so that it does not treat such a unit as a part of another unit, since the cluster tracks it separately.
     /// </summary>
     private string _serviceResources = "";
 
@@ -132,6 +134,7 @@ internal sealed class AgentHost(
         if (call.Action == "meta-data") spec = spec with { MaxOutput = MaxMetaDataBytes };
         var startedAt = Stopwatch.GetTimestamp();
         var cgroup = call.Process.HasCgroup ? ActionCgroup.TryCreate(commands.Home, call.Instance) : null;
+        // Wrap the agent's command so that it gets its control group, limits and user, and so that its file is checked.
         var confined = Confinement.Apply(spec, call.Process, cgroup?.ActionGroup);
         children.Run(Prologue.Prepend(confined, CheckFileScript, path), result =>
         {

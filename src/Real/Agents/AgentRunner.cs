@@ -39,7 +39,8 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
 
     /// <summary>
     /// Returns a message for each configured agent that is missing or that this node may not run, and one if the
-    /// control groups that the configuration asks for cannot be created.
+    /// control groups that the configuration asks for cannot be created. Each message is a fragment, which begins with
+    /// the thing that is unavailable.
     /// </summary>
     public IEnumerable<string> FindUnavailableAgents()
     {

@@ -1,9 +1,9 @@
 namespace Ocf.Real;
 
 /// <summary>
-/// Wraps the agent of <c>dlm_controld</c> in a shell prologue, so that the daemon uses Ocf's replacements for
-/// Corosync's libraries (paper 4.8.2). The daemon inherits the agent's PATH, and so finds Ocf's <see cref="Helper"/> in
-/// place of Pacemaker's.
+/// Wraps the agent of <c>dlm_controld</c>, the daemon of the kernel's lock manager, in a shell prologue: lines that run
+/// before the agent. The prologue makes the daemon use Ocf's replacements for Corosync's libraries (paper 4.8.2). The
+/// daemon inherits the agent's PATH, and so finds Ocf's <see cref="Helper"/> in place of Pacemaker's.
 /// </summary>
 internal static class DlmLaunch
 {
@@ -23,9 +23,14 @@ internal static class DlmLaunch
         done
         """;
 
-    // Finds Ocf's libraries (first in the folder $1), and appends the daemon's options. The last options win, also over
-    // a dlm.conf that is reloaded later. "-s 0" turns off the daemon's startup fencing: Ocf does that itself, and the
-    // daemon would fence each member that is in standby.
+    // Prepares the start of the daemon:
+    // 1. Finds Ocf's libraries, looking first in the folder $1. The empty last candidate means that none was found, and
+    //    the script then exits with 5 ("not installed").
+    // 2. Asks the helper whether the daemon may start.
+    // 3. Sets OCF_DLM_PEERS, without which Ocf's libraries refuse to serve the daemon. They later update its value.
+    // 4. Appends the daemon's options. The last options win, also over a dlm.conf that is reloaded later. "-f 1" turns
+    //    on fencing. "-s 0" turns off the daemon's startup fencing: Ocf does that itself, and the daemon would fence
+    //    each member that is in standby.
     private const string PrepareEnvironmentScript = $$"""
         for libraries in "$1" /usr/local/lib /usr/lib /usr/lib64 ''; do
             [ ! -e "$libraries/ocf/corosync/libcpg.so.4" ] || break

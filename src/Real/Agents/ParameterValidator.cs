@@ -27,6 +27,10 @@ internal sealed class ParameterValidator(AgentHost host)
     private const int InvalidArguments = 2;
     private const int NotConfigured = 6;
 
+    /// <summary>
+    /// Returns the errors in the changed resources, and the ids of the resources whose agent can apply the change by a
+    /// reload.
+    /// </summary>
     public async Task<ChangeInspected> InspectAsync(InspectChange request)
     {
         var errors = new List<string>();
@@ -34,6 +38,7 @@ internal sealed class ParameterValidator(AgentHost host)
         var calls = new List<AgentInvocation>();
         foreach (var changes in request.Resources.GroupBy(change => change.Next.Agent))
         {
+            // Skip system services, and agents that this node lacks.
             if (AgentName.TryParse(changes.Key) is not { IsService: false } name) continue;
             if ((await host.DescribeAsync(name, AgentHost.DefaultTimeout)).Description is not { } agent) continue;
             foreach (var (current, next) in changes)
@@ -59,8 +64,8 @@ internal sealed class ParameterValidator(AgentHost host)
 
     /// <summary>
     /// Checks that a change would not break a database that runs on this node. A mistyped user or folder would stop
-    /// every copy, and the node that receives the command may have no copy. So each node that runs one asks its agent,
-    /// and there "not installed" is an objection too.
+    /// every copy. The node that receives the command may have no copy to test with, so each node that runs a copy asks
+    /// its own agent. On such a node, the exit code "not installed" also counts as an objection.
     /// </summary>
     /// <param name="isRunningHere">Whether this node runs that resource.</param>
     /// <returns>The first objection; null if there is none.</returns>
@@ -87,13 +92,13 @@ internal sealed class ParameterValidator(AgentHost host)
 
     /// <summary>
     /// Returns only the faults that the change introduces, so that a change that was forced once does not block later
-    /// ones. Agents are inexact about types, so a value of the wrong type counts only for a resource that already
-    /// exists.
+    /// ones. Agents are inexact about types, so a value of the wrong type is only a warning (a "doubt"). Warnings are
+    /// ignored for a new resource, and count as faults for a resource that already exists.
     /// </summary>
     private static IEnumerable<string> FindNewFaults(AgentDescription agent, Resource? current, Resource next)
     {
-        return current is null ? ParameterCheck.FaultsOf(agent, next.Parameters) : FindFaultsAndWarnings(next)
-            .Except(FindFaultsAndWarnings(current));
+        if (current is null) return ParameterCheck.FaultsOf(agent, next.Parameters);
+        return FindFaultsAndWarnings(next).Except(FindFaultsAndWarnings(current));
 
         IEnumerable<string> FindFaultsAndWarnings(Resource resource) =>
             ParameterCheck.FaultsOf(agent, resource.Parameters)
@@ -104,7 +109,7 @@ internal sealed class ParameterValidator(AgentHost host)
         new(name, resource.Id, ValidateAction, AgentHost.DefaultTimeout)
         {
             Parameters = resource.Parameters,
-            // The control group belongs to the instance that runs.
+            // Do not validate in the resource's control group, which belongs to its running instance.
             Process = resource.Process with { HasCgroup = false },
             InClone = resource.CloneOptions,
             UniqueInstance = resource.Instance,

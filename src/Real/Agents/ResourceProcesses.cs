@@ -27,6 +27,8 @@ internal sealed class ResourceProcesses(ClusterConfiguration configuration, Acti
                 // Any action other than a monitor may have replaced the process.
                 if (call.Action != AgentAction.Monitor) watch?.Dispose();
                 if (!AgentVerdict.LeavesRunning(call.Action, reply)) continue;
+
+                // Start a new watch, unless the existing one is still running.
                 if (watch is not { IsOver: false }) watch = create().Start(() => OnWatchEnded(key));
                 _watched[key] = (watch, call.Id);
             }
@@ -53,6 +55,7 @@ internal sealed class ResourceProcesses(ClusterConfiguration configuration, Acti
                 watch.Dispose();
     }
 
+    /// <summary>Lists the objects that a resource's options name, each with a factory for its watch.</summary>
     private static IEnumerable<(Sign Sign, Func<PassiveWatch> Create)> ListWatches(WatchOptions watch)
     {
         if (watch.PidFile != "")
@@ -74,8 +77,11 @@ internal sealed class ResourceProcesses(ClusterConfiguration configuration, Acti
     private void OnWatchEnded((string Resource, Sign Sign) key)
     {
         lock (_watched)
+        {
+            // Report nothing if the watch has meanwhile been removed, or replaced by a running one.
             if (_watched.GetValueOrDefault(key) is ({ IsOver: true }, var call))
                 report(new ResourceProcessEnded(key.Resource, call, key.Sign.Reason));
+        }
     }
 
     /// <summary>Identifies one watched object of a resource.</summary>

@@ -42,6 +42,7 @@ internal sealed class Admissions
     /// Checks that a node's key is admitted, and tracks both steps of a key rotation: adding the new key, and dropping
     /// the previous one.
     /// </summary>
+    /// <param name="hello">The node's greeting. Its <c>Fingerprint</c> is that of the cluster's current key.</param>
     /// <param name="authenticatedKey">The fingerprint of the key with which the node has authenticated.</param>
     public bool Authorise(ArbiterHello hello, string authenticatedKey)
     {

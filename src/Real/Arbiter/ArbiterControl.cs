@@ -26,6 +26,8 @@ internal static class ArbiterControl
         UnixListener listener, Func<AdminRequest, Task<AdminAnswer>> handleRequest, CancellationToken stop)
     {
         var workers = Enumerable.Range(0, MaxClients).Select(_ => AcceptClientsAsync(listener, handleRequest, stop));
+
+        // A worker ends only by cancellation or an unexpected exception, which the first one to end passes on.
         return Task.WhenAny(workers).Unwrap();
     }
 
@@ -74,9 +76,8 @@ internal static class ArbiterControl
     {
         using var stream = new NetworkStream(client, ownsSocket: true);
         using var deadline = new CancellationTokenSource(Timeout);
-        if (await new LineReader(stream, MaxRequestBytes).ReadAsync(deadline.Token).ConfigureAwait(false)
-            is not { } line)
-            return;
+        var line = await new LineReader(stream, MaxRequestBytes).ReadAsync(deadline.Token).ConfigureAwait(false);
+        if (line is null) return;
         if (JsonSerializer.Deserialize(line, AdminJson.Default.AdminRequest) is not { } request) return;
         var answer = await handleRequest(request).ConfigureAwait(false);
         await JsonSerializer.SerializeAsync(stream, answer, AdminJson.Default.AdminAnswer, deadline.Token)

@@ -8,11 +8,12 @@ namespace Ocf.Real;
 internal sealed class ArbiterListener(RealArbiter arbiter, TlsIdentity identity, NodeLog log, TimeProvider time)
 {
     /// <summary>
-    /// The limit of pending handshakes. Beyond it, the oldest one from the address with the most is closed, so that
-    /// silent peers cannot lock others out.
+    /// The limit of pending handshakes. Beyond it, the listener finds the address with the most pending handshakes, and
+    /// closes the oldest of them. So peers that connect and stay silent cannot lock others out.
     /// </summary>
     public const int MaxHandshakes = 128;
 
+    /// <summary>How long an authenticated node may send nothing before its connection is closed.</summary>
     public static readonly TimeSpan MaxSilence = TimeSpan.FromSeconds(30);
 
     /// <summary>At most one refusal is logged per interval, because anyone can cause refusals.</summary>

@@ -11,7 +11,7 @@ internal sealed record ArbiterStatus(string Fingerprint, string Address, int Por
 
 /// <summary>The status of one cluster that the arbiter serves.</summary>
 /// <param name="Fingerprints">The fingerprints of its admitted keys; two while the cluster replaces its key.</param>
-/// <param name="Vote">The newest grant that the arbiter keeps; null if there is none.</param>
+/// <param name="Vote">The partition that last received the arbiter's vote; null if none has.</param>
 /// <param name="Warnings">
 /// Warnings about other clusters that use the same name and key; null if the running arbiter is of release 0.2.0.
 /// </param>

@@ -20,9 +20,9 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
     public const int MaxConnectionsPerAddress = 2;
 
     /// <summary>
-    /// The limit for one node from all addresses. It is higher because clones of a machine, or of the whole cluster,
-    /// connect as the same node from other addresses, and must not displace the original. It leaves room for each of
-    /// the clusters (histories) that the arbiter tells apart under one name.
+    /// The limit for one node from all addresses. A clone of a machine, or of the whole cluster, connects as the same
+    /// node from another address, and must not displace the original. The arbiter tells apart up to
+    /// <c>MaxHistories</c> clusters that use the same name, so the limit leaves room for each of them.
     /// </summary>
     public const int MaxConnectionsPerNode = MaxConnectionsPerAddress * VoteService.MaxHistories;
 
@@ -138,6 +138,8 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
                 refusal = $"nodes of {cluster} are connected; remove the arbiter from that cluster and wait a minute, "
                     + "or add --force";
             if (refusal is not null) return;
+
+            // Setting no keys removes the admission.
             _admissions.SetKeys(cluster);
             CloseUnadmitted(cluster);
             _host.ForgetCluster(cluster);

@@ -20,6 +20,7 @@ internal static unsafe partial class Accounts
     /// <summary>The error <c>ERANGE</c>: the buffer is too small for the entry.</summary>
     private const int BufferTooSmallError = 34;
 
+    // How long callers wait for a lookup: longer while the key has no previous result to fall back on.
     private static readonly TimeSpan FirstTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LaterTimeout = TimeSpan.FromMilliseconds(200);
     private static readonly Dictionary<string, CacheEntry> Cache = [];
@@ -96,9 +97,13 @@ internal static unsafe partial class Accounts
             fixed (byte* buffer = new byte[length])
             {
                 var error = query(entry, buffer, (nuint)length, out var found);
-                if (error == 0 && found is null) return new Account();
-                if (error == 0) return new(*(uint*)(found + IdOffset), Marshal.PtrToStringUTF8(*(nint*)found) ?? "");
-                if (error != BufferTooSmallError) break;
+                if (error == BufferTooSmallError) continue;
+                if (error != 0) break;
+                // The lookup has succeeded, but there is no such user or group.
+                if (found is null) return new Account();
+                var id = *(uint*)(found + IdOffset);
+                var name = Marshal.PtrToStringUTF8(*(nint*)found) ?? "";
+                return new Account(id, name);
             }
         }
 

@@ -30,9 +30,9 @@ internal sealed class ClientSession(
     private const int MaxBatchBytes = 32 << 10;
 
     /// <summary>
-    /// The most answers that are batched into one write. The kernel buffers about 280 small writes regardless of their
-    /// size. With three answers in each, it holds fewer answers for a client that never reads than the queue of
-    /// <see cref="ProgramCalls"/> does (<see cref="ProgramCalls.MaxWaiting"/>).
+    /// The most answers that are batched into one write. It limits how many answers the kernel holds for a client that
+    /// never reads. The kernel buffers about 280 small writes, whatever their size. At three answers per write, that is
+    /// still fewer answers than the session's own queue may hold (<see cref="ProgramCalls.MaxWaiting"/>).
     /// </summary>
     private const int MaxBatchAnswers = 3;
 
@@ -44,7 +44,8 @@ internal sealed class ClientSession(
     /// </summary>
     private const int MaxRetainedCapacity = 256 << 10;
 
-    // Encoded answers, which precede those queued in the calls. The kernel may have accepted the start of the first.
+    // Encoded answers that are not yet written. They are older than the answers in the queue of 'calls'. After a
+    // partial write, the batch begins in the middle of an answer.
     private readonly List<byte> _batch = [];
 
     // Whether no write is in progress, because the kernel has accepted everything that was written.
@@ -89,7 +90,8 @@ internal sealed class ClientSession(
                 var mayCarryClusterFile = ask?.Request is ChangeConfiguration or PreviewChange or RecoverCluster;
                 isTooLong = frame.Length > ClientFrames.MaxAsk && !mayCarryClusterFile;
                 if (isTooLong) break;
-                // A join, or a message from a client that has not joined the group, must name the client's process.
+                // Attach the client's process to a request that joins a process group, and to a group message from a
+                // client that has not joined (its member number is 0).
                 if (HasUseAccess && ask?.Request is JoinGroup or SayInGroup { Member: 0 })
                 {
                     // Reading /proc needs locks that the node's thread must not wait for.
@@ -130,6 +132,7 @@ internal sealed class ClientSession(
         lock (calls)
         {
             if (calls.Answer(answered, standing) is not { } response) return;
+            // While a write is in progress, Keep queues the answer. It returns an event if the queue overflows.
             if (_isIdle) AddToBatch(response);
             else PostAndFlush(calls.Keep(response));
         }
@@ -239,6 +242,7 @@ internal sealed class ClientSession(
     private void PostAndFlush(Event? clientEvent)
     {
         if (clientEvent is not null) port.Post(clientEvent);
+        // HasNews means that there is something to write to the client.
         if (calls.HasNews) Flush();
     }
 

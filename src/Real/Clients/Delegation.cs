@@ -21,6 +21,8 @@ internal sealed partial record Delegation(ClientAccess? Limit, string Name)
     {
         var address = peer.RemoteEndPoint?.ToString() ?? "";
         if (!address.StartsWith(Prefix, StringComparison.Ordinal)) return null;
+
+        // The groups are the right and the name. Both are empty for a malformed address, which so gets no access.
         var parts = AddressPattern().Match(address).Groups;
         ClientAccess? limit = Enum.TryParse<ClientAccess>(parts[1].Value, ignoreCase: true, out var parsed)
             ? parsed
@@ -28,7 +30,7 @@ internal sealed partial record Delegation(ClientAccess? Limit, string Name)
         return new(limit, parts[2].Value);
     }
 
-    /// <summary>Returns the lower of that access and the limit. Null means no access.</summary>
+    /// <summary>Returns the lower of <paramref name="access"/> and the limit. Null means no access.</summary>
     public ClientAccess? Restrict(ClientAccess? access) => access is null || access < Limit ? access : Limit;
 
     [GeneratedRegex($"^{Prefix}(read|use|administer)/([A-Za-z0-9._-]+)/")]

@@ -54,6 +54,7 @@ internal sealed class FrameReader(Socket socket, WatchedSocket watched, int maxL
     /// <summary>Moves the unread bytes to the start of the buffer, and grows the buffer if it is too small.</summary>
     private void MakeRoom(int needed)
     {
+        // A larger buffer gets spare room for the frames that follow, up to the length of one maximal request.
         var target = needed <= _buffer.Length ? _buffer : new byte[needed + Math.Min(needed, ClientFrames.MaxAsk)];
         _buffer.AsSpan(_begin, _end - _begin).CopyTo(target);
         _buffer = target;

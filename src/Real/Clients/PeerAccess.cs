@@ -63,7 +63,10 @@ internal sealed class PeerAccess
     /// <summary>Whether any user besides the node's own may connect.</summary>
     public bool AllowsOtherUsers => _allowed.Count > 0;
 
-    /// <summary>Returns the access of a user; null if the user may do nothing.</summary>
+    /// <summary>
+    /// Returns the access of a user; null if the user may do nothing. If a gateway has connected on behalf of a client
+    /// (a delegation), the delegation restricts the access further.
+    /// </summary>
     public ClientAccess? GetAccess(PeerUser user)
     {
         var access = GetAccess(user.Id, user.Groups);
@@ -101,6 +104,7 @@ internal sealed class PeerAccess
         if (Delegation.FromPeer(peer) is not null) return new ProgramProcess(Id: 0, Start: 0);
         Span<byte> credentials = stackalloc byte[CredentialsSize];
         peer.GetRawSocketOption(SocketLevel, PeerCredentialsOption, credentials);
+        // The start time tells this process from a later one with the same id.
         var process = BitConverter.ToInt32(credentials);
         return new ProgramProcess(process, ProcessEntry.Find(process)?.Start ?? 0);
     }

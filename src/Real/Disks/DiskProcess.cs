@@ -11,7 +11,10 @@ namespace Ocf.Real;
 /// node waits on a socket instead, and can abandon the child.
 /// </summary>
 /// <param name="program">The path of the <c>ocf</c> executable.</param>
-/// <param name="lockFile">See <see cref="DiskServer.Run"/>.</param>
+/// <param name="path">The path of the shared disk.</param>
+/// <param name="lockFile">
+/// The file with which the child locks the disk against other incarnations of this node; empty for no lock.
+/// </param>
 internal sealed class DiskProcess(string program, string path, string lockFile) : ISharedDisk
 {
     // AF_UNIX and SOCK_STREAM.
@@ -55,7 +58,7 @@ internal sealed class DiskProcess(string program, string path, string lockFile) 
     }
 
     /// <summary>
-    /// Sends a request to the child, and returns the number in its answer. <see cref="DiskServer"/> has the format.
+    /// Sends a request to the child, and returns the number in its answer. For a read, that is the count of bytes read.
     /// </summary>
     private long SendRequest(DiskRequest request, long at, ReadOnlySpan<byte> dataToWrite, Span<byte> readBuffer)
     {
@@ -66,12 +69,16 @@ internal sealed class DiskProcess(string program, string path, string lockFile) 
         {
             using var stream = new NetworkStream(child, ownsSocket: false);
             using var reader = new BinaryReader(stream);
+
+            // The request is its kind (1 byte), the offset (8), the length (4), and the data of a write.
             Span<byte> header = stackalloc byte[1 + sizeof(long) + sizeof(int)];
             header[0] = (byte)request;
             BitConverter.TryWriteBytes(header[1..], at);
             BitConverter.TryWriteBytes(header[^sizeof(int)..], dataToWrite.Length + readBuffer.Length);
             stream.Write(header);
             if (!dataToWrite.IsEmpty) stream.Write(dataToWrite);
+
+            // The answer is an error text. If that is empty, a number and the data of a read follow.
             fault = reader.ReadString();
             if (fault == "")
             {
@@ -93,8 +100,12 @@ internal sealed class DiskProcess(string program, string path, string lockFile) 
     private Socket Connect(bool mayStart)
     {
         lock (_lock)
-            if (_child is not null || _isDisposed || !mayStart)
-                return _child ?? throw new IOException($"{path} is closed");
+        {
+            if (_child is not null) return _child;
+            if (_isDisposed || !mayStart) throw new IOException($"{path} is closed");
+        }
+
+        // The child is started outside the lock, so Dispose may be called in the meantime.
         var started = StartChild();
         lock (_lock)
         {
@@ -139,6 +150,8 @@ internal sealed class DiskProcess(string program, string path, string lockFile) 
         string[] arguments = [DiskServer.Argument, fullPath, lockFile, Scheduling.Disabled ? "" : "lock-memory"];
         var launch = new Launch(program, arguments, runtimeVariables) { Name = "ocf-disk" };
         var devNullDescriptor = (int)devNull.DangerousGetHandle();
+
+        // Drop this thread's realtime priority, if it has one, so that the child does not inherit it.
         Scheduling.Reset();
         // The result is the process id, or else a negated error number.
         var process = Spawn.StartDetached(launch, socketPair[1], devNullDescriptor, devNullDescriptor);

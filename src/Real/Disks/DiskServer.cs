@@ -14,7 +14,8 @@ internal enum DiskRequest : byte
 /// <summary>The process <c>ocf-disk</c>: it reads and writes one shared disk for <see cref="DiskProcess"/>.</summary>
 /// <remarks>
 /// A request is its kind (1 byte), the offset (8), the length (4), and the data of a write. An answer is an error text,
-/// which is empty on success, followed on success by a number (8 bytes) and the data of a read.
+/// which is empty on success. On success a number (8 bytes) follows: the disk's length for an open, the count of bytes
+/// for a read, and zero for a write. The answer to a read ends with the data.
 /// </remarks>
 internal static class DiskServer
 {
@@ -26,7 +27,9 @@ internal static class DiskServer
     private const int IdleMilliseconds = 120_000;
 
     /// <summary>Serves the node's requests, which arrive on descriptor 0, until the node closes it.</summary>
-    /// <param name="lockFile">Empty if other processes of the node may write to the disk too.</param>
+    /// <param name="lockFile">
+    /// The file in which the disk is locked. Empty for no lock, if other processes of the node may write to it too.
+    /// </param>
     public static int Run(string path, string lockFile, bool locksMemory)
     {
         using var handle = new SafeFileHandle(0, ownsHandle: false);
@@ -37,14 +40,16 @@ internal static class DiskServer
         using var writer = new BinaryWriter(answer);
         Libc.NameThread("ocf-disk");
         if (locksMemory) _ = MemoryLock.Lock();
-        var isLocked = lockFile == "";
+        var needsLock = lockFile != "";
+        // The entry's descriptor is left at 0, on which the requests arrive.
         var requestPoll = new Libc.PollEntry { RequestedEvents = Libc.Readable };
         try
         {
             while (true)
             {
                 // Disposing only closes the disk. The next Open request opens it again.
-                if (Libc.Poll([requestPoll], count: 1, IdleMilliseconds) == 0) disk.Dispose();
+                var isIdle = Libc.Poll([requestPoll], count: 1, IdleMilliseconds) == 0;
+                if (isIdle) disk.Dispose();
                 var request = (DiskRequest)reader.ReadByte();
                 var offset = reader.ReadInt64();
                 var length = reader.ReadInt32();
@@ -53,8 +58,8 @@ internal static class DiskServer
                 answer.SetLength(0);
                 try
                 {
-                    if (!isLocked) LockDisk(lockFile, path);
-                    isLocked = true;
+                    if (needsLock) LockDisk(lockFile, path);
+                    needsLock = false;
                     Execute(disk, request, offset, blocks.Bytes, writer);
                 }
                 catch (Exception fault) when (fault is not OutOfMemoryException)
@@ -85,8 +90,8 @@ internal static class DiskServer
     }
 
     /// <summary>
-    /// Locks the disk against other incarnations of this node, whose hung write could otherwise overwrite what this one
-    /// writes. The lock is one byte of the lock file for each disk, and is held until the process ends.
+    /// Locks the disk against other incarnations of this node, whose hung write could otherwise overwrite newer data.
+    /// A hash of the disk's path selects one byte of the lock file, which stays locked until the process ends.
     /// </summary>
     private static void LockDisk(string lockFile, string path)
     {

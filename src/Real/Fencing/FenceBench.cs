@@ -9,10 +9,12 @@ namespace Ocf.Real;
 /// <summary>The result and duration of one call to a fence device.</summary>
 public sealed record FenceRun(PowerOutcome Outcome, string Reason, TimeSpan Took)
 {
-    /// <summary>See <see cref="PowerReply.IsStateless"/>.</summary>
+    /// <summary>
+    /// Whether the device cannot report the node's power state. See <see cref="PowerReply.IsStateless"/>.
+    /// </summary>
     public bool IsStateless { get; init; }
 
-    /// <summary>See <see cref="PowerReply.ForbidsOn"/>.</summary>
+    /// <summary>Whether the node must not be powered on again after this power-off, to reboot it.</summary>
     public bool ForbidsOn { get; init; }
 
     /// <summary>The abilities that the agent's meta-data declares.</summary>
@@ -60,7 +62,7 @@ public sealed class FenceBench(ClusterConfiguration cluster, string? folder) : I
         return runner.WhyNotUsable(device);
     }
 
-    /// <summary>Checks that the device is reachable, with the <c>monitor</c> action, which needs no plug.</summary>
+    /// <summary>Checks that the device is reachable, with the <c>monitor</c> action, which names no target.</summary>
     public Task<FenceRun> ReachAsync(FencingDevice device) =>
         RunAsync(device, device.Targets.Lowest, PowerAction.Check, (agent, _) => agent.Monitor);
 
@@ -68,9 +70,10 @@ public sealed class FenceBench(ClusterConfiguration cluster, string? folder) : I
     public Task<FenceRun> AskAsync(FencingDevice device, NodeId target, PowerAction action) =>
         RunAsync(device, target, action, (agent, call) => agent.StepFor(call));
 
-    /// <summary>Reads the meta-data of the agent. The step is refused, so nothing reaches the device.</summary>
+    /// <summary>Returns the abilities that the agent's meta-data declares, without contacting the device.</summary>
     internal async Task<FenceAbilities> DescribeAsync(FencingDevice device)
     {
+        // The runner reads the meta-data before each step, but does not run a step whose Refusal is set, even to "".
         var refusedStep = new FenceStep("metadata", Refusal: "");
         var run = await RunAsync(device, device.Targets.Lowest, PowerAction.Check, (_, _) => refusedStep)
             .ConfigureAwait(false);
@@ -78,12 +81,16 @@ public sealed class FenceBench(ClusterConfiguration cluster, string? folder) : I
     }
 
     /// <summary>
-    /// Returns the configuration as a node on this machine would run it. See <see cref="AgentScopes"/>.
+    /// Returns the configuration as a node on this machine would run it, with each device's scope filled in from its
+    /// agent's meta-data. The scope is what the device cuts: power or storage (see <see cref="AgentScopes"/>).
     /// </summary>
+    /// <param name="remembered">
+    /// The agents that have declared unfencing before. This counts if their meta-data cannot be read now.
+    /// </param>
     internal async Task<ClusterConfiguration> ScopeAsync(params string[] remembered)
     {
         using var runner = CreateRunner((_, _) => { });
-        return await runner.ApplyDeviceScopesAsync(cluster, null, remembered).ConfigureAwait(false);
+        return await runner.ApplyDeviceScopesAsync(cluster, running: null, remembered).ConfigureAwait(false);
     }
 
     private async Task<FenceRun> RunAsync(

@@ -26,12 +26,15 @@ internal static partial class FenceResults
 
         if (result.Code == 0)
             return new(call.Id, call.Action == PowerAction.Off ? PowerOutcome.Off : PowerOutcome.On, Reason: "");
+
+        // A stateless device cannot show whether the node is on, so its exit code is not a power status.
         var isStatusQuery = call.Action is PowerAction.Status or PowerAction.Check && !step.IsStateless;
         if (result.Code == StatusOff && isStatusQuery)
         {
             // Agents also use this exit code for errors, so it means "off" only if the output agrees or shows no error.
             if (StatusLine().IsMatch(result.Output)) return new(call.Id, PowerOutcome.Off, Reason: "");
             if (!HasReportedError(call, result))
+                // The exit code alone is weak evidence, so the reply is marked for the caller.
                 return new(call.Id, PowerOutcome.Off, Reason: "") { IsBareExitCode = true };
         }
 
@@ -41,8 +44,8 @@ internal static partial class FenceResults
 
     /// <summary>
     /// Whether the agent's output indicates an error. The API defines no output, so an agent may log to standard error
-    /// while it reports "off", which must not fail a fencing or an unfencing. A check of a power switch can be
-    /// stricter, because nothing waits for it.
+    /// while it reports "off". So a fencing or an unfencing fails only on a word such as "error". In a health check of
+    /// a device that cuts power, any text on standard error counts, because nothing waits for that check.
     /// </summary>
     private static bool HasReportedError(PowerCall call, ChildResult result) =>
         ErrorWord().IsMatch($"{result.Output}\n{result.Error}")

@@ -37,6 +37,7 @@ internal sealed class FenceRunner(
     private readonly ConcurrentDictionary<string, WatchdogThread> _watchdogs = [];
     private readonly ConcurrentDictionary<string, PoisonPill> _pills = [];
 
+    /// <summary>Delivers the reply to a power request to the component that made the request.</summary>
     public delegate void Answer(int component, PowerReply reply);
 
     /// <summary>Applies a new configuration. Called on the node's thread.</summary>
@@ -166,6 +167,7 @@ internal sealed class FenceRunner(
         _parameterFiles.Resolve(
             [.. usedParameters], parameters => MetaData.Get(spec, abilities => Run(parameters, abilities)));
 
+        // Runs the agent, unless a parameter's file is unreadable or invalid, or the agent cannot perform the action.
         void Run(ResolvedParameters parameters, FenceAbilities abilities)
         {
             var agent = new FenceAgent(device with { Parameters = parameters.All }, abilities);

@@ -37,6 +37,15 @@ internal sealed class PoisonPill(Func<PoisonPillFile> open)
         }
     }
 
+    /// <summary>
+    /// Writes a pill for the target if the action is <c>Condemn</c>, and otherwise reads the target's pill.
+    /// </summary>
+    /// <remarks>
+    /// <c>Life</c> and <c>Reader</c> are incarnation numbers, or zero for none. In a write, the call's <c>Life</c> is
+    /// the last incarnation that must end. In a read, it is the incarnation that registers on the disk, and the reply's
+    /// <c>Life</c> is the last incarnation for which there is a pill. <c>Reader</c> is the target's registered
+    /// incarnation.
+    /// </remarks>
     private PowerReply Execute(PowerCall call)
     {
         var disk = _idleHandles.TryPop(out var idle) ? idle : open();

@@ -7,9 +7,9 @@ namespace Ocf.Real;
 
 /// <summary>
 /// Reads and writes poison pills on a shared disk or file. A pill is a request that an incarnation of another node must
-/// end (paper 4.4.3). Each node has an area of blocks. In the first it registers its own current incarnation. Then
-/// there is one block for each other node, in which that node writes the latest incarnation that must end. No block has
-/// two writers, because an older pill could then overwrite a newer one.
+/// end (paper 4.4.3). The disk has one area of blocks for each node. In block 0 of its area, the node registers its
+/// current incarnation. Block 1 + N belongs to the node with index N, which writes there the latest incarnation of the
+/// area's owner that must end. No block has two writers, because an older pill could then overwrite a newer one.
 /// </summary>
 /// <remarks>
 /// A block holds, little-endian: the magic number (8 bytes), the incarnation (8), the length of the cluster's name (4),
@@ -32,7 +32,7 @@ internal sealed class PoisonPillFile(string path, string cluster, NodeId self, I
     private readonly byte[] _clusterName = Encoding.UTF8.GetBytes(cluster);
 
     /// <summary>Reads the pills for a node, and optionally registers its incarnation.</summary>
-    /// <param name="incarnation">The incarnation to register as the reader of this disk; zero to register none.</param>
+    /// <param name="incarnation">The incarnation to register in the node's block 0; zero to register none.</param>
     /// <returns>
     /// The node's registered incarnation, and the latest incarnation for which there is a pill; each is zero for none.
     /// </returns>
@@ -55,7 +55,7 @@ internal sealed class PoisonPillFile(string path, string cluster, NodeId self, I
     });
 
     /// <summary>Returns the node's registered incarnation, and the latest one for which there is a pill.</summary>
-    private (ulong Present, ulong Pill) Read(ISharedDisk file, NodeId node)
+    private (ulong Registered, ulong Pill) Read(ISharedDisk file, NodeId node)
     {
         using var buffer = new AlignedBlocks(BlocksPerNode);
         var content = buffer.Bytes;
@@ -63,11 +63,13 @@ internal sealed class PoisonPillFile(string path, string cluster, NodeId self, I
         // there, although its later blocks may be empty.
         var firstBlockLength = file.Read(content[..BlockLength], offset: 0);
         ParseBlock(content[..firstBlockLength]);
+
         var length = file.Read(content, GetBlockOffset(node, block: 0));
         var pill = 0UL;
         for (var at = BlockLength; at < length; at += BlockLength)
             pill = Math.Max(pill, ParseBlock(content[at..Math.Min(length, at + BlockLength)]));
-        return (ParseBlock(content[..Math.Min(length, BlockLength)]), pill);
+        var registered = ParseBlock(content[..Math.Min(length, BlockLength)]);
+        return (registered, pill);
     }
 
     /// <summary>Validates a block, and returns the incarnation in it; zero if the block was never written.</summary>

@@ -8,9 +8,9 @@ namespace Ocf.Real;
 /// <c>KeepOn</c> call that restarts the watchdog's countdown.
 /// </summary>
 /// <remarks>
-/// The other nodes allow for one late feed (<see cref="Resources.WatchdogTimes"/>). A feed that was requested while
-/// another was in progress would be a second late one. So feeds never queue, and the first one after a slow call is
-/// skipped.
+/// The other nodes' timeouts allow for only one feed that reaches the device late (see
+/// <see cref="Resources.WatchdogTimes"/>). A feed that had to wait for a slow call would be a second late one. So a
+/// feed is never queued behind another call, and the first feed after a slow feed is skipped.
 /// </remarks>
 /// <param name="callDevice">Calls the device.</param>
 /// <param name="close">Closes it, after the last call.</param>
@@ -26,9 +26,13 @@ internal sealed class WatchdogThread(Func<PowerCall, PowerReply> callDevice, Act
     private Thread? _thread;
     private bool _isStopping;
 
-    // These three are guarded by _done.
+    // The next three fields are guarded by _done.
     private int _pendingCalls;
+
+    // Whether the node's thread stopped waiting before the last call had ended.
     private bool _wasSlow;
+
+    // The reply to the last call if that call was a feed; otherwise null.
     private PowerReply? _lastFeedReply;
 
     /// <summary>How long the node's thread waits for a call.</summary>
@@ -99,6 +103,8 @@ internal sealed class WatchdogThread(Func<PowerCall, PowerReply> callDevice, Act
             {
                 IsBusy = true,
             };
+
+        // Skip the first feed after a slow one, and answer it with the slow feed's reply.
         if (request.Action == PowerAction.KeepOn && _wasSlow && _lastFeedReply is { } last)
         {
             _wasSlow = false;
@@ -111,6 +117,7 @@ internal sealed class WatchdogThread(Func<PowerCall, PowerReply> callDevice, Act
 
     private void Loop()
     {
+        // Raise this thread's scheduling priority, if that is permitted.
         _ = Scheduling.TryRaise();
         while (DequeueNext() is var (request, onReply))
         {

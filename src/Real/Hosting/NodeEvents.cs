@@ -16,9 +16,9 @@ namespace Ocf.Real;
 internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log) : IHostObserver
 {
     /// <summary>
-    /// For each component, by index: whether its steps can change the status. The link, which handles
-    /// <see cref="Outgoing"/> messages, and the components that write nothing (<c>HearsLate</c>), such as liveness, are
-    /// excluded. Their steps cannot change it, and they run constantly.
+    /// For each component, by index: whether its steps can change the status. Two kinds of component run constantly and
+    /// cannot change it: the link layer, which is the one that receives <see cref="Outgoing"/> messages, and components
+    /// that write nothing, such as liveness, which are marked <c>HearsLate</c>.
     /// </summary>
     private readonly bool[] _affectsStatus =
     [

@@ -9,9 +9,10 @@ namespace Ocf.Real;
 /// priority.
 /// </summary>
 /// <remarks>
-/// A garbage collection waits until each thread that was preempted in managed code has run again, and the runtime's
-/// locks inherit no priority. So on an overloaded machine the realtime thread waits seconds for an ordinary one, and
-/// the node is fenced. No thread of the node can end this priority inversion, because a collection stops them all.
+/// The node's main thread is realtime, but can still wait for an ordinary thread: a garbage collection waits until each
+/// thread that was preempted in managed code has run again, and the runtime's locks inherit no priority. On an
+/// overloaded machine that takes seconds, and the node is fenced. The guard is a separate process, because a collection
+/// stops every thread of the node.
 /// </remarks>
 internal sealed partial class PriorityGuard : IDisposable
 {
@@ -58,7 +59,7 @@ internal sealed partial class PriorityGuard : IDisposable
     /// <exception cref="IOException">The guard cannot be started.</exception>
     public static PriorityGuard Start(string program, Action<int> onFailure)
     {
-        // 1 MB (in hex) between two garbage collections keeps the process small.
+        // Limit the guard's youngest GC generation to 1 MB (the value is hexadecimal), which keeps the process small.
         var launch =
             Launch.ForCommand([program, Argument, $"{Environment.ProcessId}"], ("DOTNET_GCgen0size", "100000"));
         using var devNull = File.OpenHandle("/dev/null", access: FileAccess.Write, share: FileShare.ReadWrite);
@@ -67,10 +68,12 @@ internal sealed partial class PriorityGuard : IDisposable
         RandomAccess.Write(memoryFile, BitConverter.GetBytes(NoDeadline), 0);
         var deadlineAddress = Map(ChildProcess.GetDescriptorNumber(memoryFile));
         var (readEnd, writeEnd) = ChildProcess.OpenPipe();
+        // These become the guard's standard input, output and error.
         int[] descriptors =
             [.. new SafeHandle[] { readEnd, memoryFile, devNull }.Select(ChildProcess.GetDescriptorNumber)];
         var id = Spawn.StartDetached(launch with { Name = Name }, descriptors);
         readEnd.Dispose();
+        // A negative id is the negated error number.
         if (id < 0)
         {
             writeEnd.Dispose();
@@ -102,6 +105,8 @@ internal sealed partial class PriorityGuard : IDisposable
         {
             sleepMs = (int)Math.Clamp(Marshal.ReadInt64(deadlineAddress) - Environment.TickCount64, 0, MaxSleepMs);
             if (sleepMs > 0) continue;
+
+            // The deadline has passed. Boost the node's threads briefly, and then pause for as long.
             var threads = ThreadsOf(nodeProcessId);
             threads.ForEach(Scheduling.Boost);
             _ = SleepWhileNodeRuns(BoostMs);

@@ -13,8 +13,8 @@ public sealed class RealClock : IClock
     private const int MinSweepThreshold = 1024;
 
     /// <summary>
-    /// The longest single wait. A wait is measured in slewed time and excludes suspension, so a long one could end
-    /// late.
+    /// The longest single wait. The kernel measures a wait with a clock that NTP may slow down and that stops while the
+    /// machine is suspended, so a long wait could end late.
     /// </summary>
     private const int MaxWaitMilliseconds = 1000;
 
@@ -79,7 +79,8 @@ public sealed class RealClock : IClock
     }
 
     /// <summary>
-    /// Removes stale timers. Timers are never cancelled, and a request may leave one that is due only in a day.
+    /// Removes the timers that their components no longer need. Timers cannot be cancelled, so a finished request may
+    /// leave a timer behind that is due only in a day.
     /// </summary>
     private void DropStale(Stack stack)
     {

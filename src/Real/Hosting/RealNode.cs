@@ -184,6 +184,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
     /// <summary>Encodes and decodes the messages of the node's components.</summary>
     public Codec Codec { get; }
 
+    /// <summary>The node's thread and its event loop. Other threads post their inputs to it.</summary>
     public NodePump Pump { get; }
 
     public RealClock Clock { get; }
@@ -216,6 +217,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
     /// <summary>The number of agents of the previous incarnation that were still running, and were killed.</summary>
     public int KilledLeftoverAgents { get; }
 
+    /// <summary>The number of component steps so far. In a step, one component handles one event.</summary>
     public long Steps => _host.Steps;
 
     public void Start()

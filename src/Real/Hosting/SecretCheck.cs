@@ -3,7 +3,10 @@ using Ocf.Resources;
 
 namespace Ocf.Real;
 
-/// <summary>The problems of the local files that hold agent parameters, as messages for the operator.</summary>
+/// <summary>
+/// Checks the local files that hold agent parameters, and holds the problems as messages for the operator. A secret
+/// parameter can be read from a file, and its configured value is then the path of that file.
+/// </summary>
 /// <param name="Unusable">Resources and fence devices that lack the file of a parameter.</param>
 /// <param name="Exposed">Files with a password that every user can read.</param>
 internal sealed record SecretCheck(IReadOnlyList<string> Unusable, IReadOnlyList<string> Exposed)
@@ -11,8 +14,8 @@ internal sealed record SecretCheck(IReadOnlyList<string> Unusable, IReadOnlyList
     /// <summary>Checks the parameter files that the configuration names, and the cluster file itself.</summary>
     public static SecretCheck Run(ClusterConfiguration cluster, string clusterFile)
     {
-        var parameters = cluster.Fencing.Select(parameter => (parameter.Id, parameter.Parameters))
-            .Concat(cluster.Resources.Select(parameter => (parameter.Id, parameter.Parameters)))
+        var parameters = cluster.Fencing.Select(device => (device.Id, device.Parameters))
+            .Concat(cluster.Resources.Select(resource => (resource.Id, resource.Parameters)))
             .SelectMany(
                 owner => owner.Parameters.Select(parameter => (Owner: owner.Id, Name: parameter.Key, parameter.Value)))
             .ToList();
@@ -22,19 +25,20 @@ internal sealed record SecretCheck(IReadOnlyList<string> Unusable, IReadOnlyList
             let why = WhyUnusable(parameter.Value)
             where why is not null
             select $"the agent of {parameter.Owner}: {parameter.Name}: {why}";
+
         // Alerts are checked only for exposure, because the monitor itself reports the files that it cannot use.
         var alertParameters =
             from alert in cluster.Alerts
             from parameter in alert.Options.Parameters
                 .Concat(alert.Recipients.SelectMany(item => item.Options.Parameters))
             select (Owner: alert.Id, Name: parameter.Key, parameter.Value);
+
         // A password is either in a file of its own or in the cluster file. Each file is reported once.
         var exposed =
             from parameter in parameters.Concat(alertParameters)
             where parameter.Value != "" && ParameterName.IsPassword(ParameterName.ForAgent(parameter.Name))
-            group parameter by ParameterName.IsFromFile(parameter.Name)
-                ? parameter.Value
-                : Path.GetFullPath(clusterFile) into file
+            let path = ParameterName.IsFromFile(parameter.Name) ? parameter.Value : Path.GetFullPath(clusterFile)
+            group parameter by path into file
             where IsWorldReadable(file.Key)
             select $"{file.Key} is world-readable and has the '{ParameterName.ForAgent(file.First().Name)}' of "
                 + $"{file.First().Owner}: chmod o-r {file.Key}";

@@ -7,9 +7,13 @@ using Ocf.Kernel;
 namespace Ocf.Real;
 
 /// <summary>
-/// Datagrams that one system call sends or receives (<c>sendmmsg</c>, <c>recvmmsg</c>). Each may be a
-/// <see cref="PacketTrain"/>. A batch serves one direction.
+/// Datagrams that one system call sends or receives (<c>sendmmsg</c>, <c>recvmmsg</c>). Each may hold several packets
+/// (see <see cref="PacketTrain"/>). A batch is used either for sending or for receiving.
 /// </summary>
+/// <remarks>
+/// The contents of all datagrams share one buffer. Each datagram also has a slot, which points to its range of that
+/// buffer, and a header, which points to the slot and is passed to the kernel.
+/// </remarks>
 internal sealed unsafe partial class DatagramBatch(Socket socket, int maxCount, int maxBytes)
 {
     private const int DoNotWait = 0x40; // MSG_DONTWAIT
@@ -36,8 +40,8 @@ internal sealed unsafe partial class DatagramBatch(Socket socket, int maxCount, 
         return true;
     }
 
-    /// <summary>Sends the datagrams from that index on, until the kernel refuses one.</summary>
-    /// <remarks>It never waits for room, or a congested network would hold up the others.</remarks>
+    /// <summary>Sends the datagrams from <paramref name="first"/> on, until the kernel refuses one.</summary>
+    /// <remarks>It never waits for buffer space, so that one congested network cannot delay other networks.</remarks>
     /// <returns>The number of datagrams sent, or the negated error number if none was.</returns>
     public int Send(int first)
     {
@@ -45,7 +49,7 @@ internal sealed unsafe partial class DatagramBatch(Socket socket, int maxCount, 
         return sent < 0 ? -Marshal.GetLastPInvokeError() : sent;
     }
 
-    /// <summary>Sends a part of a datagram as one of its own. False if the kernel refuses it.</summary>
+    /// <summary>Sends a byte range of a datagram as a separate datagram. False if the kernel refuses it.</summary>
     public bool TrySendPart(int index, int start, int length)
     {
         Invariant.That(start + length <= LengthOf(index));
@@ -128,7 +132,9 @@ internal sealed unsafe partial class DatagramBatch(Socket socket, int maxCount, 
         public fixed byte Source[MaxSource];
     }
 
-    /// <summary><c>struct mmsghdr</c> of a 64-bit Linux.</summary>
+    /// <summary>
+    /// <c>struct mmsghdr</c> of a 64-bit Linux. As in C, the "name" is the socket address of the peer.
+    /// </summary>
     [StructLayout(LayoutKind.Explicit, Size = 64)]
     private struct Header(Details* vectors)
     {

@@ -20,12 +20,13 @@ internal enum FrameKind : byte
     DigestData = 4,
 }
 
-/// <summary>
-/// The unencrypted but authenticated header of every packet. Its fields, little endian and in bytes: magic 4, version
-/// 1, kind 1, sender 1, recipient 1, cluster 8, sender's session 16, counter 8, bound 16. "Bound" ties the packet to
-/// something that only this incarnation of the recipient knows: the challenge that it answers, or the recipient's
-/// session.
-/// </summary>
+/// <summary>The unencrypted but authenticated header of every packet (also called a frame).</summary>
+/// <remarks>
+/// The fields, with their sizes in bytes: magic (4), version (1), kind (1), sender (1), recipient (1), cluster id (8),
+/// sender's session (16), counter (8) and "bound" (16). Numbers are little endian. The "bound" field ties the packet to
+/// one incarnation of the recipient: it holds the challenge that the packet answers, or else the recipient's session.
+/// The constants whose names end in <c>At</c> are the offsets of the fields.
+/// </remarks>
 internal readonly record struct FrameHeader(FrameKind Kind, byte Sender, byte Recipient, ulong Counter)
 {
     public const uint Magic = 0x3146434f; // "OCF1" in little endian.
@@ -56,8 +57,11 @@ internal readonly record struct FrameHeader(FrameKind Kind, byte Sender, byte Re
         Kind == FrameKind.DigestData ? frame[DigestAt..Length] : [];
 
     /// <summary>Whether the "bound" field matches the session, except where a digest has replaced it.</summary>
-    public bool IsBoundTo(ReadOnlySpan<byte> frame, ReadOnlySpan<byte> session) =>
-        session.StartsWith(Bound(frame)[..^Digest(frame).Length]);
+    public bool IsBoundTo(ReadOnlySpan<byte> frame, ReadOnlySpan<byte> session)
+    {
+        var boundWithoutDigest = Bound(frame)[..^Digest(frame).Length];
+        return session.StartsWith(boundWithoutDigest);
+    }
 
     public void Write(
         Span<byte> frame, ReadOnlySpan<byte> cluster, ReadOnlySpan<byte> session, ReadOnlySpan<byte> bound)
@@ -81,6 +85,7 @@ internal readonly record struct FrameHeader(FrameKind Kind, byte Sender, byte Re
         if (frame.Length < Length || BinaryPrimitives.ReadUInt32LittleEndian(frame) != Magic) return FrameFault.NotOurs;
         if (frame[VersionAt] != Version) return FrameFault.Version;
         if (!frame.Slice(ClusterAt, ClusterIdLength).SequenceEqual(cluster)) return FrameFault.OtherCluster;
+        // An unknown kind is treated like an unknown version.
         if (frame[KindAt] is < (byte)FrameKind.Hello or > (byte)FrameKind.DigestData) return FrameFault.Version;
         var counter = BinaryPrimitives.ReadUInt64LittleEndian(frame[CounterAt..]);
         header = new FrameHeader((FrameKind)frame[KindAt], frame[SenderAt], frame[RecipientAt], counter);
@@ -94,10 +99,16 @@ internal readonly record struct FrameHeader(FrameKind Kind, byte Sender, byte Re
 public enum FrameFault
 {
     None,
+
+    /// <summary>The packet is too short or lacks Ocf's magic number.</summary>
     NotOurs,
+
+    /// <summary>The packet has an unknown version or kind.</summary>
     Version,
     OtherCluster,
     UnknownNode,
+
+    /// <summary>The packet fails authentication.</summary>
     Forged,
     Replayed,
     OldSession,

@@ -13,8 +13,8 @@ internal sealed class Handshake(ClusterKey key, byte self, byte peer, byte[] own
     public const int FrameLength = FrameHeader.Length + MacLength;
 
     /// <summary>
-    /// A flag in the counter of a greeting: the sender can decrypt <see cref="FrameKind.DigestData"/>. Earlier releases
-    /// leave the counter at zero and ignore it.
+    /// A flag that says that the sender can decrypt <see cref="FrameKind.DigestData"/>. A greeting carries its flags in
+    /// the counter field of its header. Earlier releases leave that field at zero and ignore it.
     /// </summary>
     public const ulong SupportsDigests = 1;
 
@@ -71,6 +71,10 @@ internal sealed class Handshake(ClusterKey key, byte self, byte peer, byte[] own
         return true;
     }
 
+    /// <summary>
+    /// Writes a frame's header, followed by its MAC. <paramref name="bound"/> is the challenge, which the header
+    /// carries in its <c>Bound</c> field.
+    /// </summary>
     private void Write(Span<byte> frame, FrameKind kind, ReadOnlySpan<byte> bound, int keyIndex)
     {
         new FrameHeader(kind, self, peer, SupportsDigests | SupportsBundles).Write(frame, key.Id, ownSession, bound);

@@ -5,9 +5,9 @@ using Ocf.Nodes;
 namespace Ocf.Real;
 
 /// <summary>
-/// Combines the short messages of one turn into one packet for each peer. A packet costs far more than its bytes:
-/// encryption, the path through the kernel, and a wake-up of its receiver. A bundle fits in one packet, so it needs no
-/// reassembly.
+/// Combines the short messages that a node sends in one turn of its event loop into one packet for each peer. A packet
+/// costs far more than its bytes: encryption, the path through the kernel, and a wake-up of its receiver. A bundle fits
+/// in one packet, so it needs no reassembly.
 /// </summary>
 /// <remarks>
 /// A bundle is a zero byte, which is not the tag of any message, followed by the messages, each prefixed by its length.
@@ -22,7 +22,7 @@ internal sealed class MessageBundles(MessageBundles.Sender send)
     // By peer: the bundle being filled, with its length in bytes and its number of messages.
     private readonly (byte[]? Bytes, int Length, int Count)[] _pending = new (byte[]?, int, int)[NodeSet.Capacity];
 
-    // By peer: the highest stream and sequence number of the link that was sent to it.
+    // By peer: the highest stream and sequence number of any Data message that was sent to it.
     private readonly (ulong Stream, ulong Sequence)[] _highestSent = new (ulong, ulong)[NodeSet.Capacity];
 
     public delegate void Sender(NodeId to, ReadOnlySpan<byte> bytes);
@@ -45,15 +45,16 @@ internal sealed class MessageBundles(MessageBundles.Sender send)
     }
 
     /// <summary>
-    /// Adds a message to the peer's bundle if it is an acknowledgement or a first transmission of the link. A
-    /// retransmission is sent alone, because a path that loses large packets would otherwise never deliver it, however
-    /// short it is.
+    /// Adds a message to the peer's bundle if it is an acknowledgement, or a <c>Data</c> message that is sent for the
+    /// first time. A retransmission is sent alone, because the bundle may have been lost on a path that drops large
+    /// packets, and a short packet may still get through.
     /// </summary>
     /// <returns>
     /// False if the caller must send the message. The pending bundle has then been sent, so the order is preserved.
     /// </returns>
     public bool TryAdd(NodeId to, Message message, ReadOnlySpan<byte> bytes)
     {
+        // Any other message gets the lowest position, so that it never counts as a first transmission.
         var position = message is Data data ? (data.Stream, data.Sequence) : default;
         var isFirstTransmission = position.CompareTo(_highestSent[to.Index]) > 0;
         if (isFirstTransmission) _highestSent[to.Index] = position;

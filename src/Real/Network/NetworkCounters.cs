@@ -14,8 +14,10 @@ public sealed class NetworkCounters
     /// </summary>
     public long Unsent { get; internal set; }
 
+    /// <summary>How many sessions with peers have been established by a handshake.</summary>
     public long Sessions { get; internal set; }
 
+    /// <summary>How many frames have had the given fault.</summary>
     public long this[FrameFault fault] => _faults[(int)fault];
 
     /// <summary>Counts packets as unsent that were counted as sent, after the kernel has refused them.</summary>

@@ -53,6 +53,7 @@ internal sealed class NetworkPaths : IDisposable
     {
         var pathCount = AddToPaths(_current, to, network, frames);
         pathCount += AddToPaths(_previous, to, network, frames);
+        // A node outside the configuration has no current path, but may have an address in Outsiders.
         return _nodes.Contains(to) ? pathCount : pathCount + AddForOutsider(to, frames);
     }
 
@@ -103,7 +104,8 @@ internal sealed class NetworkPaths : IDisposable
         _previousUntil = until;
         _nodes = next.EndPoints.Nodes;
         next.Release(); // The change no longer counts in _preparedChanges.
-        // The paths so far become the previous ones, and keep only the addresses that have changed.
+
+        // The current paths become the previous ones, and keep only the addresses that have changed.
         Path[] replaced = [.. _current.Select((path, i) => path.ExceptAddressesOf(paths.ElementAtOrDefault(i)))];
         SetPaths(paths, replaced);
     }

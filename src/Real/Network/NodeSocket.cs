@@ -13,8 +13,9 @@ internal sealed class NodeSocket : IDisposable
     private const int LevelIP = 0; // IPPROTO_IP
     private const int FreeBind = 15; // IP_FREEBIND: permits binding to an address that the machine lacks.
 
-    /// <param name="onRefused">Called with the number of packets that the kernel has refused.</param>
-    /// <param name="mayBeAbsent">The machine need not have the address yet.</param>
+    /// <summary>Creates the socket and binds it to <paramref name="localEndPoint"/>.</summary>
+    /// <param name="onRefused">Called with the number of packets that the kernel has refused to send.</param>
+    /// <param name="mayBeAbsent">If true, the socket is bound even if the machine lacks the address so far.</param>
     /// <exception cref="ConfigurationFault">This node cannot listen there.</exception>
     public NodeSocket(IPEndPoint localEndPoint, Action<int> onRefused, bool mayBeAbsent)
     {
@@ -26,6 +27,7 @@ internal sealed class NodeSocket : IDisposable
             if (mayBeAbsent) Socket.SetRawSocketOption(LevelIP, FreeBind, BitConverter.GetBytes(1));
             SocketBuffers.Enlarge(Socket);
             Socket.Bind(localEndPoint);
+            // Collect ICMP "port unreachable" errors, which show that no process listens on a peer's port.
             ClosedPorts.Enable(Socket);
         }
         catch (SocketException fault)

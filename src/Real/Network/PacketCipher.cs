@@ -13,9 +13,11 @@ namespace Ocf.Real;
 internal sealed partial class PacketCipher : IDisposable
 {
     public const int TagLength = 16;
+
+    /// <summary>The length of a packet's optional digest, which forms half of the nonce.</summary>
     public const int DigestLength = 6;
 
-    /// <summary>The counter has half of a nonce, which lasts for eight years at a million packets a second.</summary>
+    /// <summary>The counter fills 6 bytes of the nonce, enough for eight years at a million packets a second.</summary>
     public const ulong MaxCounter = (1UL << 48) - 1;
 
     private const string OpenSsl = "libcrypto.so.3";
@@ -50,7 +52,7 @@ internal sealed partial class PacketCipher : IDisposable
     /// <param name="counter">Forms half of the nonce, so it must never repeat under this key.</param>
     /// <param name="header">Authenticated, and not encrypted.</param>
     /// <param name="sealedBytes">Receives the encrypted bytes, followed by the tag.</param>
-    /// <param name="digest">The other half of the nonce; empty for zeros.</param>
+    /// <param name="digest">A digest of the packet, as the other half of the nonce. If empty, zeros are used.</param>
     public void Seal(
         ulong counter, ReadOnlySpan<byte> header, ReadOnlySpan<byte> plain, Span<byte> sealedBytes,
         ReadOnlySpan<byte> digest = default)
@@ -112,6 +114,7 @@ internal sealed partial class PacketCipher : IDisposable
     private static Span<byte> BuildNonce(ulong counter, ReadOnlySpan<byte> digest, Span<byte> nonce)
     {
         nonce.Clear();
+        // The counter is written as 8 bytes, but its top 2 are zero (see MaxCounter), so the digest may overwrite them.
         BinaryPrimitives.WriteUInt64LittleEndian(nonce[4..], counter);
         if (digest.IsEmpty) return nonce;
         digest[..4].CopyTo(nonce);

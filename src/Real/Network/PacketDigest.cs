@@ -8,9 +8,10 @@ namespace Ocf.Real;
 /// nonces.
 /// </summary>
 /// <remarks>
-/// As in AES-GCM-SIV (RFC 8452) it is a universal hash, encrypted as one block under another key. GMAC with a fixed
-/// nonce is such a hash, as long as its value stays secret. HMAC-SHA256 would cost several times the encryption of the
-/// packet. Only the sender computes digests, so both keys are its own.
+/// The construction is that of AES-GCM-SIV (RFC 8452): compute a universal hash of the packet, and encrypt that hash as
+/// one AES block under a second key. The hash is GMAC with a fixed nonce, which is safe because only its encrypted form
+/// leaves this class. HMAC-SHA256 would cost several times as much as encrypting the packet. Only the sender computes
+/// digests, so both keys are random and are never shared.
 /// </remarks>
 internal sealed class PacketDigest : IDisposable
 {

@@ -4,6 +4,10 @@ using System.Net.Sockets;
 namespace Ocf.Real;
 
 /// <summary>Gathers packets for any peers, so that one system call sends them all.</summary>
+/// <remarks>
+/// With UDP segmentation offload (see <see cref="PacketTrain"/>), one datagram in the batch holds several packets, and
+/// the kernel splits it. Without it, each datagram is one packet.
+/// </remarks>
 /// <param name="onRefused">Called with the number of packets that the kernel has refused.</param>
 internal sealed class PacketSender(Socket socket, Action<int> onRefused)
 {
@@ -34,11 +38,12 @@ internal sealed class PacketSender(Socket socket, Action<int> onRefused)
         while (first < _batch.Count)
         {
             var sent = _batch.Send(first);
-            // A negative result is an error number. ECONNREFUSED is about an earlier packet, perhaps to another node,
-            // so retry once, as after an interruption.
+            // The result is the number of datagrams sent, or a negated error number. Retry once after an interruption,
+            // and after ECONNREFUSED, which is about an earlier packet, perhaps to another node.
             if (-sent is ClosedPorts.ConnectionRefused or Libc.Interrupted) sent = _batch.Send(first);
             if (_canSegment && PacketTrain.IsUnsupportedError(-sent))
             {
+                // Segmentation does not work here. Turn it off for good, and send the rest as single packets.
                 _canSegment = false;
                 PacketTrain.Disable(socket);
                 for (; first < _batch.Count; first++) SendOneByOne(first);

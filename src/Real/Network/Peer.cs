@@ -8,6 +8,10 @@ namespace Ocf.Real;
 /// <summary>
 /// The connection state for one other node: the handshake, and the session with its current incarnation.
 /// </summary>
+/// <remarks>
+/// Each side picks a random session id. In the handshake, one side sends a greeting, and the other sends an answer that
+/// proves its id and its knowledge of the cluster key. The session's encryption keys derive from both ids.
+/// </remarks>
 internal sealed class Peer : IDisposable
 {
     /// <summary>How many session ids of the peer are remembered before this side changes its own id.</summary>
@@ -63,10 +67,10 @@ internal sealed class Peer : IDisposable
         Session is { } currentSession && session.SequenceEqual(currentSession.PeerSessionId);
 
     /// <summary>
-    /// Creates the session with a peer that has proved its id. A session's keys derive from the ids of both sides, so
-    /// no pair of ids may be used twice: a second session with the same keys would repeat the nonces of the first, and
-    /// accept its packets again. This side therefore takes a new id when an earlier id of the peer returns. Doing so
-    /// for every new id would make both sides change theirs forever.
+    /// Creates the session with a peer that has proved its id. No pair of ids may be used twice: the second session
+    /// would have the same keys, repeat the nonces of the first, and accept its packets again. So this side picks a new
+    /// id of its own if the peer presents an id that was used before, or if the list of used ids is full. It does not
+    /// pick one for every new id of the peer, because each side would then answer the other's change forever.
     /// </summary>
     /// <param name="keyIndex">The index of the key that the peer has proved to know.</param>
     /// <param name="kind">The kind of data packet that the peer can decrypt.</param>

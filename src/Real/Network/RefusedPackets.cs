@@ -63,8 +63,9 @@ internal sealed class RefusedPackets
     }
 
     /// <summary>
-    /// Clears the refusals of unknown nodes, because a new node runs before the members know of it. A sender that is
-    /// still unknown is recorded again with its next packet.
+    /// Clears the refusals of unknown nodes when the known peers change. A node that is being added sends packets
+    /// before the members know of it, and those refusals should not linger. A sender that is still unknown is recorded
+    /// again with its next packet.
     /// </summary>
     public void ForgetUnknownNodes()
     {

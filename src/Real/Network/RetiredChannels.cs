@@ -4,9 +4,10 @@ using Ocf.Kernel;
 namespace Ocf.Real;
 
 /// <summary>
-/// Keeps a channel to each removed node whose key the cluster has since replaced. These channels are separate from the
-/// members' channel, so a retired key permits only the <see cref="RetiredKeyMessageFilter"/> of its own node. Not
-/// thread-safe.
+/// Keeps a secure channel to each removed node that still has a retired key, which is a cluster key that has since been
+/// replaced. The members use it to tell such a node of its removal. These channels are separate from the members'
+/// channel, so a retired key permits only the messages that <see cref="RetiredKeyMessageFilter"/> allows, and only with
+/// that one node. Not thread-safe.
 /// </summary>
 /// <param name="memberChannel">
 /// The members' channel. It carries a removed node's packets for as long as it still has that node's key.
@@ -37,6 +38,7 @@ internal sealed class RetiredChannels(NodeId self, SecureChannel memberChannel, 
     /// <param name="configured">The configured nodes, for which a retired key is never accepted.</param>
     public SecureChannel? Find(ReadOnlySpan<byte> frame, NodeSet configured)
     {
+        // While the members' channel still has the same key, the key is not retired yet, and that channel is used.
         foreach (var (node, channel) in _channels)
             if (!configured.Contains(node) && channel.Recognises(frame) && !memberChannel.SharesKeyWith(channel.Key))
                 return channel;

@@ -9,11 +9,15 @@ namespace Ocf.Real;
 /// </summary>
 /// <remarks>
 /// <para>
-/// Each side has a random session id, which is new in each incarnation. A node sends a greeting (<c>Hello</c>) with a
-/// random challenge, and the peer returns an answer that is authenticated with the cluster key. The answer proves the
-/// peer's session id, and the node creates the session from both ids. The peer does the same in the other direction.
+/// Each side has a random session id, which is new in each incarnation. A session is set up as follows:
+/// <list type="number">
+/// <item>A node sends a greeting (<c>Hello</c>) with a random challenge.</item>
+/// <item>The peer returns an answer that is authenticated with the cluster key, and so proves its session id.</item>
+/// <item>The node creates the session from both ids. The peer does the same in the other direction.</item>
+/// </list>
 /// A data packet carries the sender's id, and is "bound" to the recipient's, so it is refused once either has
-/// restarted. Greetings are rate-limited, so this class sends one whenever the two sides may be out of step.
+/// restarted. This class sends a greeting whenever the two sides may be out of step. That is cheap, because
+/// <see cref="Greet"/> is rate-limited. The code also calls a packet a "frame".
 /// </para>
 /// <para>
 /// During a key rotation a node accepts two keys: the current one at index 0, and the former one after it.

@@ -11,10 +11,16 @@ namespace Ocf.Real;
 /// authenticated. There is deliberately no unencrypted mode, because an attacker or a hurried operator could enable it.
 /// </summary>
 /// <remarks>
-/// An outsider is a peer that is not in the configuration: a learner or a removed node. A stranger is a node that this
-/// one does not know at all, but whose greeting proves that it holds the cluster key. A retired key is an old cluster
-/// key that a removed node may still use. The link is the component that delivers messages reliably, with
-/// <see cref="Data"/> and <see cref="Acknowledge"/> messages. A turn is one iteration of the node's event loop.
+/// Terms used here:
+/// <list type="bullet">
+/// <item>An outsider is a peer that is not in the configuration: a learner or a removed node.</item>
+/// <item>A stranger is a node that this one does not know, but whose greeting proves that it holds the key.</item>
+/// <item>A retired key is an old cluster key that a removed node may still use.</item>
+/// <item>
+/// The link is the component that delivers messages reliably, with <see cref="Data"/> and <see cref="Acknowledge"/>.
+/// </item>
+/// <item>A turn is one iteration of the node's event loop.</item>
+/// </list>
 /// </remarks>
 internal sealed class UdpNetwork : INetwork, IBatchingPort, IDisposable
 {
@@ -154,6 +160,7 @@ internal sealed class UdpNetwork : INetwork, IBatchingPort, IDisposable
             _acknowledgements.ReleaseTo(_bundles.Peers);
             _bundles.FlushAll();
             _paths.Flush();
+            // After an address change, stop using the previous addresses once their overlap has ended.
             _paths.ForgetPrevious(now);
         }
     }
@@ -268,9 +275,13 @@ internal sealed class UdpNetwork : INetwork, IBatchingPort, IDisposable
         _retired.Dispose();
     }
 
+    /// <summary>
+    /// Queues the encrypted frames of one message, each as a packet of its own. A null <paramref name="network"/> means
+    /// all networks.
+    /// </summary>
     private void Transmit(NodeId to, int? network, ReadOnlySpan<byte> frames)
     {
-        var packetCount = (frames.Length - 1) / FrameHeader.MaxFrame + 1;
+        var packetCount = (frames.Length - 1) / FrameHeader.MaxFrame + 1; // The division rounds up.
         Counters.Sent += _paths.QueuePackets(to, network, frames) * packetCount;
     }
 
@@ -320,7 +331,7 @@ internal sealed class UdpNetwork : INetwork, IBatchingPort, IDisposable
         while (delivered < MaxMessagesPerTurn && datagramCount < MaxDatagramsPerTurn)
         {
             var count = batch.Receive();
-            // An error here was caused by a packet that we sent earlier. The socket remains usable.
+            // A negative count means an ICMP error about a packet that was sent earlier. The socket remains usable.
             if (count < 0) ReportClosed(socket);
             for (var i = 0; i < count; i++)
                 if (HandleDatagram(socket, i))
@@ -359,6 +370,7 @@ internal sealed class UdpNetwork : INetwork, IBatchingPort, IDisposable
     /// <returns>True if the packet completes a message or bundle from a peer.</returns>
     private bool TryDeliver(ReadOnlySpan<byte> frame)
     {
+        // A packet from a removed node that uses a retired key has a channel of its own.
         var channel = _retired.Find(frame, _configured) ?? _channel;
         if (channel.Accept(frame, out var sender) is not { } bytes) return false;
         _paths.ClearClosed(sender);

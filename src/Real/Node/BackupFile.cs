@@ -44,6 +44,7 @@ internal sealed record BackupFile(byte[] ClusterFile, IReadOnlyList<BackupPart> 
         if (checksumAt < Format.Length || !file[checksumAt..].SequenceEqual(SHA256.HashData(file[..checksumAt])))
             throw damagedError;
 
+        // Each frame is a length header followed by that many bytes.
         const int headerLength = ClientFrames.HeaderLength;
         var clusterFile = default(byte[]);
         var parts = new List<BackupPart>();
@@ -105,6 +106,7 @@ internal sealed record BackupFile(byte[] ClusterFile, IReadOnlyList<BackupPart> 
         files.Export(restored);
         files.Commit(restored.Agreed);
 
+        // Write the records of the store.
         var writer = new WireWriter();
         store.Append([.. restoration.CreateRecords(self, cluster).Select(record =>
         {

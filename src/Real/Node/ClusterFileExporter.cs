@@ -19,7 +19,8 @@ internal sealed class ClusterFileExporter(string path, ConfigurationFiles files,
     /// <summary>Exports a revision. Returns when the file is written, or after the <see cref="Timeout"/>.</summary>
     /// <param name="previous">The content of the cluster file that the node has run so far.</param>
     /// <param name="keepsEdit">
-    /// Set if the revision is not new. If it has been exported before, an edit that was made since then is kept.
+    /// True if the revision was committed earlier. If it has also been exported earlier, the file is left alone, so
+    /// that an operator's later edit survives.
     /// </param>
     public void Export(NextConfiguration revision, byte[] previous, bool keepsEdit) =>
         Enqueue(() => TryExport(revision, previous, keepsEdit, isRetry: false));
@@ -38,6 +39,7 @@ internal sealed class ClusterFileExporter(string path, ConfigurationFiles files,
         _lastExport.Wait(Timeout);
     }
 
+    /// <summary>Writes the revision to the cluster file, unless an operator's edit must be kept.</summary>
     /// <returns>False if the export must be retried. Only the first attempt logs its failure.</returns>
     private bool TryExport(NextConfiguration revision, byte[] previous, bool keepsEdit, bool isRetry)
     {
@@ -49,6 +51,8 @@ internal sealed class ClusterFileExporter(string path, ConfigurationFiles files,
             if (isRetry && files.IsRewritten(revision)) return true;
             if (!isRetry && files.Compare(previous) == FileState.Outdated)
                 log.Warning("config", $"{path} is outdated, so revision {number} replaces it");
+
+            // Export returns null on success, and otherwise the reason for the failure.
             if (files.Export(revision) is not { } why) return true;
             if (!isRetry)
                 log.Error("config", $"{path} cannot be written, so this node keeps change {number} with its data, "

@@ -49,10 +49,13 @@ internal sealed class ClusterFilePort(
     private ClusterConfiguration _installed = node.Configuration;
     private NodeSettings _settings = start.Settings;
 
-    // Revision numbers: the highest that was parsed, the last that could not be applied, and the last that was
-    // recorded in EarlierFiles from the replicated history.
+    // The highest revision number that was parsed.
     private ulong _highestParsedRevision;
+
+    // The number of the last revision that could not be prepared or installed.
     private ulong _failedRevision;
+
+    // The number of the last revision that RecordHistory has recorded; null before the first.
     private ulong? _lastRecordedRevision;
 
     // The state of the cluster file that was last reported to the node.
@@ -109,7 +112,7 @@ internal sealed class ClusterFilePort(
             reply = await DispatchAsync(call).ConfigureAwait(false);
             if (reply is FileParsed { File: { } file } parsed)
             {
-                // A parsed configuration is completed with what its fence agents declare.
+                // Add what each fence device cuts (power, storage or network), as its agent's meta-data declare.
                 var scoped = await node.ApplyDeviceScopesAsync(file.Cluster).ConfigureAwait(false);
                 reply = parsed with { File = file with { Cluster = scoped } };
             }
@@ -178,6 +181,7 @@ internal sealed class ClusterFilePort(
             files.Commit(next.Agreed, edited: IsRunningEditedFile ? Running.File : null);
         }
 
+        // If the revision was committed earlier, it may have been exported too, and a later edit by hand must be kept.
         _exporter.Export(next, Running.File, keepsEdit: wasCommitted);
     }
 
@@ -408,8 +412,8 @@ internal sealed class ClusterFilePort(
     }
 
     /// <summary>
-    /// Adds the running file to the earlier revisions before another file replaces it. A file that was edited by hand
-    /// is skipped, because it never was a revision.
+    /// Adds the running file to the earlier files, so that it is recognised as outdated if someone puts it back after
+    /// its replacement. A file that was edited by hand is skipped, because it never was a revision.
     /// </summary>
     private void RecordRunningFile()
     {
@@ -487,7 +491,7 @@ internal sealed class ClusterFilePort(
         // to be installed, and another revision may need the same address meanwhile.
         if (call.IsLive) node.Network.PrepareFor(endPoints)?.Dispose();
         _preparedKey = key;
-        // From now on the network sends with the key that stays valid. The result is false if no current key does.
+        // Make the network send with a key that both the running and the next revision accept. False if there is none.
         var keepsKey = call.IsLive && node.Network.PrepareFor(key);
         return new RevisionPrepared(call.Id, KeepsKey: keepsKey);
     }

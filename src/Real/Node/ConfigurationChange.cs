@@ -51,8 +51,8 @@ public sealed record ConfigurationChange(DateTimeOffset At, string By, byte[] Fi
     {
         const int fastQuality = 5;
         const int bestQuality = 11;
-        // The best compression is fifty times slower. It matters only where the text must fit in one value (protocol
-        // level 2).
+        // The best compression is fifty times slower, so use it only if it may make the text fit in one value of the
+        // replicated state (StateLimits.Value), as protocol level 2 requires.
         var text = Pack(fastQuality);
         var isSlightlyTooLong = text.Length is > StateLimits.Value and < StateLimits.Value * 3 / 2;
         return isSlightlyTooLong ? Pack(bestQuality) : text;

@@ -19,14 +19,17 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
     // Holds the last committed revision: its number, a space, and its text, which is the packed cluster file.
     private readonly string _agreedPath = Path.Combine(dataDirectory, "agreed-configuration");
 
-    // Exists while the cluster file still has to be replaced, and holds that file's outdated content.
+    // The marker of a pending export. It exists while the cluster file still has to be replaced, and holds that file's
+    // old content. Content that equals the marker's is "marked as outdated".
     private readonly string _outdatedPath = Path.Combine(dataDirectory, "outdated-configuration");
+
+    // The copy of the last exported revision, beside the cluster file.
     private readonly RevisionFile _revisionCopy = new(clusterFile);
 
     /// <summary>Recognises the cluster files that the cluster has run before, if one of them is put back.</summary>
     public EarlierFiles Earlier { get; } = new(dataDirectory);
 
-    /// <summary>The revision that this node applied last; null before the first.</summary>
+    /// <summary>The last committed revision, with its unpacked cluster file; null before the first.</summary>
     public NextConfiguration? Committed
     {
         get
@@ -63,6 +66,7 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
     public NextConfiguration? FindReplacementFor(ReadOnlySpan<byte> content)
     {
         if (Committed is not { } committed) return null;
+        // The export has not succeeded yet. The old content stays the fallback, in case the revision cannot be started.
         if (IsMarkedOutdated(content)) return committed with { Fallback = content.ToArray() };
         // Content that matches a stored revision is current, even if it is also one of the earlier files. A rollback
         // that was interrupted between its writes leaves such a file: a newer revision with an earlier one's content.
@@ -97,7 +101,10 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
         // IsNew is not stored, so it is left out of the comparison.
         File.Exists(_agreedPath) && TryRead(_agreedPath) == revision.Agreed with { IsNew = false };
 
-    /// <summary>Whether something else has changed the cluster file since an export has failed.</summary>
+    /// <summary>
+    /// Whether an operator has repaired or edited the cluster file since the export of the revision failed. That is so
+    /// if the export is still pending, but the file no longer has the content that was marked as outdated.
+    /// </summary>
     public bool IsRewritten(NextConfiguration revision) =>
         File.Exists(_outdatedPath)
         && Compare(revision.File) is (FileState.Same or FileState.Edited)
@@ -112,8 +119,7 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
 
     /// <summary>
     /// Saves a copy of the last committed cluster file if the next revision, with this <paramref name="number"/> and
-    /// <paramref name="content"/>, may not descend from it. That is so if the number is not higher, or if it is much
-    /// higher, because a takeover or a recovery skips many numbers. The cluster may then have continued without the
+    /// <paramref name="content"/>, may come from another history. The cluster may then have continued without the
     /// changes in this node's file, and the copy is the only place where they survive.
     /// </summary>
     /// <returns>The path of the copy; null if none is needed.</returns>
@@ -121,6 +127,7 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
     {
         const ulong maxSkippedRevisions = 20;
         if (!File.Exists(_agreedPath) || TryRead(_agreedPath) is not { } last) return null;
+        // A successor has a slightly higher number. A takeover or a recovery of the cluster skips many numbers.
         var isSuccessor = last.Number < number && number - last.Number <= maxSkippedRevisions;
         if (isSuccessor) return null;
         if (ConfigurationChange.Parse(last.Text) is not { } lost || lost.File.SequenceEqual(content)) return null;

@@ -15,21 +15,21 @@ internal sealed class ControlServer : IDisposable
     private const int MaxPath = 107;
 
     /// <summary>
-    /// The limit on clients with the same rights that hold no lock or similar state. It exceeds the number of commands
-    /// that can be waiting for an answer.
+    /// The limit, for each access level, on clients that hold nothing (no lock or similar state). It exceeds the number
+    /// of commands that can be waiting for an answer.
     /// </summary>
     public const int MaxClients = 2 * OperatorCommand.MaxWaiting;
 
     /// <summary>
-    /// The number of clients guaranteed for each access level, including those that hold something, such as a lock. A
-    /// client that holds something is never evicted.
+    /// The number of clients that each access level may have, including those that hold something. Only administrators
+    /// may exceed it. A client that holds something is never evicted.
     /// </summary>
     private const int MinClientSessions = 1024;
 
     /// <summary>
-    /// The total number of sessions up to which administrators are admitted, because a .NET client opens a connection
-    /// for each barrier. Other users get fewer: with this many they could open a million calls, and stall the node by
-    /// ending them all at once.
+    /// The total number of clients up to which further administrators are admitted. It is high because a .NET client
+    /// opens a connection for each barrier at which it waits. Other users do not get this limit: with so many
+    /// connections they could open a million calls, and stall the node by ending them all at once.
     /// </summary>
     private const int MaxClientSessions = 16_384;
 
@@ -159,8 +159,11 @@ internal sealed class ControlServer : IDisposable
             if (_access is not { HasUnknownGroup: true } current) continue;
             var next = new PeerAccess(current.Options);
             lock (_sessions)
-                if (_access == current && ApplyAccess(next) is { } why)
-                    _warn?.Invoke(why);
+            {
+                // The rules may have been replaced during the lookup. Do not overwrite the newer rules.
+                if (_access != current) continue;
+                if (ApplyAccess(next) is { } why) _warn?.Invoke(why);
+            }
         }
     }
 
@@ -176,8 +179,9 @@ internal sealed class ControlServer : IDisposable
                 {
                     var session =
                         new ControlSession(client, user, _access.GetAccess(user), _node, _commands, _stopping.Token);
-                    if (Admit(session, client) is { } why) Refuse(client, why);
-                    else _ = Task.Run(() => ServeAsync(session));
+                    var refusalReason = Admit(session, client);
+                    if (refusalReason is null) _ = Task.Run(() => ServeAsync(session));
+                    else Refuse(client, refusalReason);
                 }
             }
             catch (SocketException) when (!_stopping.IsCancellationRequested)

@@ -16,6 +16,7 @@ internal sealed class ControlSession(
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
     private readonly CancellationTokenSource _sessionEnd = new();
+    // The open calls of a client that uses binary frames; null before its first request, and for JSON lines.
     private ProgramCalls? _calls;
     private JsonLineSession? _jsonLines;
 
@@ -70,8 +71,8 @@ internal sealed class ControlSession(
     {
         using var watched = new WatchedSocket(node.Pump.Poller, client, _sessionEnd.Token);
         var readable = watched.WhenReadableAsync().WaitAsync(Timeout);
-        // The wait completes on the node's thread, which must not be used to serve JSON lines. So first wait without
-        // throwing, and then await the completed task again to move to the thread pool and throw any exception.
+        // The wait completes on the node's thread, which must not be used to serve JSON lines. So await the task twice:
+        // the first await only waits, and the second moves to the thread pool and throws any exception.
         await readable.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await readable.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         // A byte that is sent out of band makes the socket readable, and a blocking read would wait for ever.

@@ -44,6 +44,7 @@ internal static class Identity
         return FindNodesWithLocalAddress(configuration, _ => resolver);
     }
 
+    /// <summary>Returns the error text for a search that has found no node, or several.</summary>
     public static string WhyUnknown(ClusterConfiguration configuration, NodeSet found) =>
         $"cannot tell which node this machine is: it is called '{Environment.MachineName}' and has "
         + $"{(found.IsEmpty ? "none" : "several")} of the addresses of {string.Join(", ", configuration.Names)}; "

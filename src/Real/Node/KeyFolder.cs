@@ -6,6 +6,15 @@ using Ocf.Kernel;
 namespace Ocf.Real;
 
 /// <summary>Adds and deletes this machine's key files during a key rotation. Not thread-safe.</summary>
+/// <remarks>
+/// A rotation has these steps:
+/// <list type="number">
+/// <item><c>Inspect</c>: each node creates an ephemeral key pair, and returns its public key.</item>
+/// <item><see cref="Make"/>: one node generates the new key, and encrypts it for each of those public keys.</item>
+/// <item><c>Store</c>: each node decrypts the new key, and writes it to a file.</item>
+/// <item><c>Delete</c>: each node deletes the key files that it no longer uses.</item>
+/// </list>
+/// </remarks>
 internal sealed class KeyFolder(string clusterFile, string cluster)
 {
     private readonly string _folder = Path.GetDirectoryName(Path.GetFullPath(clusterFile)) ?? "/";
@@ -14,9 +23,9 @@ internal sealed class KeyFolder(string clusterFile, string cluster)
     private ECDiffieHellman? _ephemeralPair;
 
     /// <summary>
-    /// Returns a file name for a new key, in the directory of the current one. The random part keeps concurrent
-    /// rotations apart. Only the change that directly follows the given revision can introduce the key, so a later
-    /// revision that does not use it proves that it is a leftover.
+    /// Returns a file name for a new key, CLUSTER.REVISION.RANDOM.key, in the directory of the current key. The random
+    /// part keeps concurrent rotations apart. The revision identifies leftovers: only the next revision can introduce
+    /// this key, so the file can be deleted if a later revision does not use it.
     /// </summary>
     public static string NewKeyFileName(string currentKeyFile, string cluster, ulong revision) => Path.Combine(
         Path.GetDirectoryName(currentKeyFile) ?? "",
@@ -63,6 +72,7 @@ internal sealed class KeyFolder(string clusterFile, string cluster)
     }
 
     /// <summary>Deletes the step's key file and the leftovers of earlier rotations, unless they are in use.</summary>
+    /// <returns>An empty error text, which means success.</returns>
     private string Delete(KeyStep step, string[] filesInUse)
     {
         _ephemeralPair?.Dispose();

@@ -5,7 +5,8 @@ using Ocf.Hosting;
 namespace Ocf.Real;
 
 /// <summary>
-/// Tests whether this machine can run a cluster file, by checking its keys and binding its addresses. Neither is kept.
+/// Tests whether this machine could run a proposed cluster file, by binding this node's new addresses and releasing
+/// them again. The result also carries warnings, and a digest of the cluster key.
 /// </summary>
 internal sealed class MachineCheck(RealNode node, HostNames hosts)
 {
@@ -17,8 +18,8 @@ internal sealed class MachineCheck(RealNode node, HostNames hosts)
         var endPoints = hosts.EndPointsOf(next, node.Self);
         // Bind the new addresses, which throws if that fails, and release them at once.
         node.Network.PrepareFor(endPoints)?.Dispose();
-        // Check the addresses separately: a node with several networks binds even a missing one, as its interface may
-        // be down.
+        // A successful bind does not prove that an address exists: a node with several networks binds even a missing
+        // address, because its interface may only be down. So warn about each added address that this machine lacks.
         var currentAddresses = current.Nodes[node.Self.Index].Addresses.SelectMany(hosts.AddressesOf);
         var added = endPoints.Of(node.Self).ExceptBy(currentAddresses, each => each.Address);
         var absentAddresses = added.Select(each => AddressWait.WhyAbsent(each)).OfType<string>();

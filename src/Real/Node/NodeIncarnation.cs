@@ -9,11 +9,14 @@ namespace Ocf.Real;
 /// <summary>How an incarnation of a node ended.</summary>
 /// <param name="Code">The exit code of the process, if it is to end.</param>
 /// <param name="Next">The configuration with which the next incarnation begins; null if the process is to end.</param>
-/// <param name="IncarnationKnownToPeers">See <see cref="NodeHost.IncarnationKnownToPeers"/>.</param>
+/// <param name="IncarnationKnownToPeers">
+/// If peers have refused this incarnation, the highest incarnation number that they remember; otherwise zero.
+/// </param>
 internal readonly record struct IncarnationEnd(int Code, NextConfiguration? Next, ulong IncarnationKnownToPeers = 0)
 {
     /// <summary>
-    /// The disk reserve that must be restored before the next incarnation starts, or null to start at once.
+    /// If the node left because its disk was full: the store's reserve of disk space, which must be restored before the
+    /// next incarnation starts. Null to start at once.
     /// </summary>
     public StoreReserve? AwaitedReserve { get; init; }
 
@@ -23,7 +26,8 @@ internal readonly record struct IncarnationEnd(int Code, NextConfiguration? Next
 
 /// <summary>
 /// Runs one incarnation of this process's node. It opens the data directory, builds the node with its control socket
-/// and cluster file port, starts it, and waits until it leaves, fails or must restart.
+/// and its <see cref="ClusterFilePort"/>, which reads and writes the cluster file for the node. It then starts the node,
+/// and waits until the node leaves, fails or must restart.
 /// </summary>
 internal sealed class NodeIncarnation(
     NodeProcessOptions options, Func<byte[], string, NodeSettings> parseFile, Stream logStream, StopSignals signals)
@@ -79,10 +83,13 @@ internal sealed class NodeIncarnation(
             return new IncarnationEnd(Code: 0, replacement);
         var key = options.LoadKey(settings, configuration);
         configuration = configuration with { Agreed = agreed ?? DetermineRevision(file, files) };
-        // Mark the fence devices that cut only storage, as their agents declare now or have declared before.
+        // Mark the fence devices that cut only storage, and so need unfencing. Each device's agent declares that, and
+        // UnfencingAgents remembers on disk what the agents have declared before.
         var unfencing = new UnfencingAgents(data.Location);
         using (var devices = new FenceBench(configuration, options.FenceAgentFolder))
             configuration = await devices.ScopeAsync(unfencing.Read()).ConfigureAwait(false);
+
+        // Build the node, once this machine has the node's network address.
         using var log = new NodeLog(logStream, options.LogFormat, name);
         var events = new NodeEvents(configuration, log);
         var hosts = new HostNames(data.Location);
@@ -94,6 +101,8 @@ internal sealed class NodeIncarnation(
         using var node = new RealNode(configuration, self, nodeOptions, events);
         LogStart(node, log);
         await node.CheckAgentsAsync().ConfigureAwait(false);
+
+        // Connect the node to its cluster file and its control socket.
         var port = new ClusterFilePort(options, parseFile, node, files, hosts, log, (file, settings));
         node.ClusterFile = port;
         var commands = new ControlCommands(node, events, () => port.ReportedConfiguration, ParseChange);
@@ -108,10 +117,12 @@ internal sealed class NodeIncarnation(
         {
             if (control.ApplyAccess(CreateAccessRules(access, log)) is { } why) log.Error("config", why);
         };
-        // A revision from the previous incarnation may not be on disk yet. An empty text means that this file is none.
+        // The revision that the previous incarnation handed over may not be on disk yet, so write it now. An empty Text
+        // means that the file was edited by hand, and so is not a revision.
         if (agreed is { Text: not "" })
         {
             port.Persist(new NextConfiguration(file, agreed), PreviousEnd.IsUnwritten);
+            // Members apply a revision one after the other, so do not log that their configurations differ for a while.
             events.ExpectDifferences();
         }
 
@@ -197,7 +208,10 @@ internal sealed class NodeIncarnation(
             log.Notice("start", $"--max-protocol-level limits this node to level {level}; omit it for a newer level");
     }
 
-    /// <summary>Subscribes to the events that end this incarnation, and starts the checks of its files.</summary>
+    /// <summary>
+    /// Subscribes to the events that end this incarnation. It also tells the node how to date a revision, starts
+    /// watching the secret files, and checks the agents after each new revision.
+    /// </summary>
     private void SubscribeToEvents(RealNode node, NodeEvents events, ClusterFilePort port, NodeLog log)
     {
         events.Left += departure =>
@@ -212,6 +226,7 @@ internal sealed class NodeIncarnation(
             if (reason is UnfencingLearned learned) UnfencingAgents.Learn(learned.Agent);
             _ended.TrySetResult(null);
         };
+
         // A file that was written by hand has no revision header. Its author is unknown, and its time is its last edit.
         var editedAt = new DateTimeOffset(File.GetLastWriteTimeUtc(options.ConfigPath)).ToUnixTimeSeconds();
         node.LastChange = revision => ConfigurationChange.ParseHeader(revision.Text) is var (at, by)

@@ -58,9 +58,9 @@ public static class NodeProcess
         // The cluster file for the next incarnation, and its revision. The revision is null at first, so that the first
         // incarnation determines it from the data directory.
         var file = ReadFile(options.ConfigPath);
-        var agreed = default(AgreedText);
-        // The file to go back to if no incarnation can start with that one; null if there is none.
-        var fallbackFile = default(byte[]);
+        AgreedText? agreed = null;
+        // The previous cluster file, to go back to if the node cannot start with the new one; null if there is none.
+        byte[]? fallbackFile = null;
         // How the previous incarnation ended, and whether any incarnation has started its node.
         var end = default(IncarnationEnd);
         var hasRun = false;
@@ -82,6 +82,7 @@ public static class NodeProcess
                 end = await incarnation.RunAsync(file, settings, agreed, wait).ConfigureAwait(false);
                 hasRun |= incarnation.HasStarted;
                 if (end.Next is not { } next) return end.Code;
+                // A node that left because its disk was full restarts only when there is space again.
                 if (end.AwaitedReserve is { } reserve
                     && !await AwaitSpaceAsync(reserve, signals.StopRequested, startupLog))
                     return NodeExitCode.Left;
@@ -97,7 +98,7 @@ public static class NodeProcess
                     "config", $"this node cannot run change {agreed.Number} of the configuration, and " +
                     $"goes on with the last one: {fault.Message}");
                 file = fallbackFile;
-                // The number with an empty text says that the node knows the revision, but runs a different file.
+                // Keep the revision's number but clear its text: the node knows the revision, but runs another file.
                 agreed = agreed with { Text = "" };
                 fallbackFile = null;
             }

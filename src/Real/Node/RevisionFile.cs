@@ -5,10 +5,10 @@ using Ocf.Kernel;
 namespace Ocf.Real;
 
 /// <summary>
-/// The file <c>cluster.yaml.revision</c>, which holds what must outlive the data directory: a copy of the last
-/// revision, and the cluster's id and generation, which keep a node without data from founding another cluster. Either
-/// part may be absent. Both are in one file, because an operator starts a cluster afresh by deleting it together with
-/// the data directory.
+/// The file <c>cluster.yaml.revision</c>, which holds what must survive the loss of the data directory. It has two
+/// optional parts: a copy of the last revision, and the <i>evidence</i> that a cluster exists. The evidence is the
+/// cluster's id and generation, and keeps a node without data from founding another cluster. Both parts share one file,
+/// so that an operator who starts a cluster afresh has only this file and the data directory to delete.
 /// </summary>
 internal sealed class RevisionFile(string clusterFile)
 {

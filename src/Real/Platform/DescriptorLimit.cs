@@ -34,7 +34,8 @@ internal static partial class DescriptorLimit
     public static void Raise()
     {
         if (ForChildren is not null || Read() is not { } limits) return;
-        // Unless the program is compiled natively, the .NET runtime has already raised the soft limit.
+        // Unless the program is compiled natively, the .NET runtime has already raised the soft limit, so assume that
+        // the original one was the default. Only the runtime's host sets TRUSTED_PLATFORM_ASSEMBLIES.
         var isNative = AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES") is null;
         ForChildren = isNative ? limits.Soft : Math.Min(limits.Soft, DefaultSoft);
         SetLimits(process: 0, OpenFiles, limits with { Soft = limits.Hard }, previous: 0);
@@ -55,6 +56,7 @@ internal static partial class DescriptorLimit
 
     private static Limits? Read() => GetLimits(process: 0, OpenFiles, next: 0, out var limits) == 0 ? limits : null;
 
+    // For prlimit, process 0 is this process, and a null pointer (0) leaves out the new or the previous limits.
     [LibraryImport("libc", EntryPoint = "prlimit")]
     private static partial int GetLimits(int process, int resource, nint next, out Limits previous);
 

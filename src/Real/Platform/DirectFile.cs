@@ -23,8 +23,8 @@ internal interface ISharedDisk : IDisposable
 /// hide what the others write, and with O_SYNC.
 /// </summary>
 /// <remarks>
-/// It stays open, because udev probes a device after each close. It is opened anew after an error and when its path
-/// names something else, so a device that returns after a failure works again.
+/// The file stays open, because udev probes a device after each close. It is reopened after an error, and when the path
+/// has come to name another device or inode. A device that returns after a failure therefore works again.
 /// </remarks>
 internal sealed class DirectFile(string path) : ISharedDisk
 {

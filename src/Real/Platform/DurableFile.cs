@@ -89,10 +89,12 @@ internal static class DurableFile
         GC.KeepAlive(file);
     }
 
+    /// <summary>Closes the file and, unlike <c>Dispose</c>, throws if that fails.</summary>
     public static void Close(FileStream file)
     {
         using var handle = file.SafeFileHandle;
         var descriptor = (int)handle.DangerousGetHandle();
+        // Take the descriptor over from .NET, so that it is not closed twice.
         handle.SetHandleAsInvalid();
         // Linux releases the descriptor even if close fails, so do not retry.
         ThrowIfFailed(Libc.Close(descriptor), file.Name, "close");

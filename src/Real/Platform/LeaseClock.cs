@@ -29,9 +29,11 @@ internal sealed partial class LeaseClock(Func<int, long> read) : TimeProvider
 
     public override long GetTimestamp()
     {
-        // CLOCK_BOOTTIME minus CLOCK_MONOTONIC is the suspended time, because both are slewed alike. In this order, a
-        // delay between the readings can only make the result too small, so the largest result so far is kept.
+        // CLOCK_BOOTTIME minus CLOCK_MONOTONIC is the suspended time, because chrony adjusts the speed of both alike.
+        // CLOCK_BOOTTIME is read first, so a delay between the two readings can only make the difference too small.
         var measured = read(Boot) - read(Monotonic);
+
+        // The largest difference so far is therefore the best estimate. Store that maximum atomically.
         var recorded = Volatile.Read(ref _suspendedNanoseconds);
         while (measured > recorded
             && Interlocked.CompareExchange(ref _suspendedNanoseconds, measured, recorded) != recorded)
@@ -52,6 +54,7 @@ internal sealed partial class LeaseClock(Func<int, long> read) : TimeProvider
 
     private static long Read(int clock)
     {
+        // A struct timespec: seconds and nanoseconds.
         Span<nint> time = [0, 0];
         return ReadClock(clock, time) == 0
             ? time[0] * 1_000_000_000L + time[1]
@@ -63,7 +66,8 @@ internal sealed partial class LeaseClock(Func<int, long> read) : TimeProvider
     private static partial int ReadClock(int clock, Span<nint> time);
 
     /// <summary>
-    /// A one-shot timer on the lease clock. System timers count slewed time, so it waits in short steps and rechecks.
+    /// A one-shot timer on the lease clock. System timers follow CLOCK_MONOTONIC, which may run fast or slow, so this
+    /// timer waits in short steps and rechecks the lease clock after each.
     /// </summary>
     private sealed class Countdown : ITimer
     {
@@ -73,6 +77,8 @@ internal sealed partial class LeaseClock(Func<int, long> read) : TimeProvider
         private readonly TimerCallback _callback;
         private readonly ITimer _timer;
         private readonly Lock _lock = new();
+
+        // The start and the duration of the current wait; null if the timer is not armed.
         private (long Since, TimeSpan Length)? _wait;
 
         public Countdown(TimeProvider clock, TimerCallback callback, object? state)

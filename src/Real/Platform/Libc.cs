@@ -104,6 +104,7 @@ internal static partial class Libc
 
     /// <summary>
     /// Returns a file's creation time, which a copy does not preserve, or zero if the file system does not report it.
+    /// The upper 32 bits hold the seconds, and the lower 32 bits the nanoseconds.
     /// </summary>
     public static ulong BirthOf(string path)
     {

@@ -8,7 +8,8 @@ internal static partial class MemoryLock
 {
     private const int LockedMemory = 8; // RLIMIT_MEMLOCK
 
-    // MCL_CURRENT, MCL_FUTURE and MCL_ONFAULT: the runtime maps far more than it ever touches.
+    // MCL_CURRENT | MCL_FUTURE | MCL_ONFAULT. A page is locked only once it is touched, because the runtime maps far
+    // more memory than it ever uses.
     private const int AllOnFault = 1 | 2 | 4;
 
     /// <returns>Why the memory is not locked; null if it is.</returns>

@@ -9,6 +9,10 @@ namespace Ocf.Real;
 /// An epoll wrapper that lets one thread wait for sockets and for wake-ups from other threads, and serve the sockets
 /// itself. Handing received data to another thread would cost more than processing it.
 /// </summary>
+/// <remarks>
+/// The thread calls <c>Wait</c> and <c>Serve</c> in a loop; one round is a turn. A socket is registered with
+/// <c>Watch</c>, and <c>Arm</c> then chooses its events.
+/// </remarks>
 internal sealed partial class Poller : IDisposable
 {
     /// <summary>
@@ -59,8 +63,10 @@ internal sealed partial class Poller : IDisposable
     /// </summary>
     public void AddPrioritySocket(SafeHandle socket) => Control(Add, socket, Libc.Readable, PriorityId);
 
-    /// <summary>Registers a socket.</summary>
-    /// <param name="serve">Receives the socket's events in each turn in which it has any.</param>
+    /// <summary>
+    /// Registers a socket, at first with no events to wait for (see <see cref="Arm"/>). The callback
+    /// <paramref name="serve"/> receives the socket's epoll event bits in each turn in which it has any.
+    /// </summary>
     /// <returns>The socket's id in this poller.</returns>
     public long Watch(SafeHandle socket, Action<int> serve)
     {
@@ -71,7 +77,8 @@ internal sealed partial class Poller : IDisposable
     }
 
     /// <summary>
-    /// Sets the events to wait for. A hang-up cannot be masked, so with no events it is reported only once.
+    /// Sets the epoll events to wait for. The kernel reports a hang-up even if no events are requested. So zero events
+    /// are registered as one-shot, which keeps a hang-up from being reported in every turn.
     /// </summary>
     public void Arm(SafeHandle socket, long id, int events) =>
         Control(Change, socket, events == 0 ? OneShot : events, id);

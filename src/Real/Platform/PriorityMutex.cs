@@ -8,7 +8,8 @@ internal sealed partial class PriorityMutex
 {
     private const int InheritPriority = 1; // PTHREAD_PRIO_INHERIT
 
-    // Pinned, because the kernel knows both by their address. Each needs at most 48 bytes.
+    // Pinned, because the kernel knows both by their address. Each needs at most 48 bytes. Nothing ever signals the
+    // condition variable, which exists only for the timed wait in ExitFor.
     private readonly long[] _mutex = GC.AllocateArray<long>(8, pinned: true);
     private readonly long[] _condition = GC.AllocateArray<long>(8, pinned: true);
 

@@ -7,6 +7,10 @@ namespace Ocf.Real;
 /// Sets the scheduling priority of threads. A node needs realtime priority, because if its heartbeats wait behind a
 /// busy database, it looks dead to its peers and is fenced needlessly.
 /// </summary>
+/// <remarks>
+/// A node's threads run at realtime priority 1. To "boost" an ordinary thread is to give it that priority temporarily.
+/// The boosting is done by the thread of <c>PriorityGuard</c>, which runs at priority 2.
+/// </remarks>
 internal static partial class Scheduling
 {
     // Linux scheduling policies: SCHED_OTHER, SCHED_RR and SCHED_BATCH. In the calls below, thread 0 is the caller.
@@ -14,11 +18,13 @@ internal static partial class Scheduling
     private const int RoundRobinPolicy = 2;
     private const int BatchPolicy = 3;
 
+    private const int ResetOnForkFlag = 0x40000000;
+
     /// <summary>
     /// The policy of a boosted thread. SCHED_RESET_ON_FORK keeps agents from inheriting the boost, and also marks the
     /// thread as boosted.
     /// </summary>
-    private const int BoostedPolicy = RoundRobinPolicy | 0x40000000;
+    private const int BoostedPolicy = RoundRobinPolicy | ResetOnForkFlag;
 
     private static readonly int StartPolicy;
     private static readonly int StartPriority;
@@ -55,7 +61,9 @@ internal static partial class Scheduling
     }
 
     /// <summary>
-    /// Lets the calling thread preempt those that it boosts. False without CAP_SYS_NICE, which it needs to end a boost.
+    /// Raises the calling thread to priority 2, so that it can preempt the threads that it boosts. Returns false without
+    /// CAP_SYS_NICE, which is needed to end a boost. Setting and then clearing SCHED_RESET_ON_FORK tests for that
+    /// capability, because only a privileged thread may clear the flag.
     /// </summary>
     public static bool TryRaiseAboveNodes() =>
         SetScheduler(thread: 0, BoostedPolicy, priority: 2) == 0

@@ -8,9 +8,9 @@ namespace Ocf.Real;
 /// inheritance and a semaphore.
 /// </summary>
 /// <remarks>
-/// The runtime's locks and events are unsuitable. A thread that wakes the node's realtime thread is preempted by it
-/// while still holding a lock inside the event. On a busy machine the node then sends no heartbeat until that thread is
-/// scheduled again, which may take longer than a token.
+/// The runtime's locks and events are unsuitable. Suppose that an ordinary thread signals an event to wake the node's
+/// realtime thread. The realtime thread preempts it at once, and then blocks on a lock inside the event that the
+/// ordinary thread still holds. On a busy machine, the node then sends no heartbeat for so long that it counts as lost.
 /// </remarks>
 internal sealed partial class SystemGate : IGate
 {
@@ -52,7 +52,10 @@ internal sealed partial class SystemGate : IGate
         else Invariant.That(PostSemaphore(_semaphore) == 0);
     }
 
-    /// <summary>Releases the lock and waits for a pulse. A signal may end the wait early.</summary>
+    /// <summary>
+    /// Releases the lock, waits for a pulse, and locks again. A negative timeout means no limit. A POSIX signal may end
+    /// the wait early.
+    /// </summary>
     public void Wait(int milliseconds)
     {
         _hasWaiter = true;
@@ -64,6 +67,7 @@ internal sealed partial class SystemGate : IGate
         _hasWaiter = false;
     }
 
+    /// <summary>Asks for the waiting thread to be woken at the next <see cref="Exit"/>.</summary>
     public void Pulse() => _isPulsed = true;
 
     [LibraryImport("libc", EntryPoint = "sem_init")]

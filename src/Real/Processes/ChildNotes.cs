@@ -8,9 +8,9 @@ namespace Ocf.Real;
 /// second copy of the resource. So the next incarnation kills the marked programs before it probes anything.
 /// </summary>
 /// <remarks>
-/// The mark (note) is a variable in the child's own environment, so a full disk cannot make an action fail. It
-/// identifies the data directory, and the child by its process id and start time. A service inherits the variable, but
-/// does not match, because it is a different process.
+/// The mark, called a note, is the variable <c>OCF_RUNNER="DIRECTORY-ID PID START-TIME"</c> in the child's environment.
+/// It is not a file, so a full disk cannot make an action fail. A service that the child starts inherits the variable,
+/// but does not match it, because the service has another process id.
 /// </remarks>
 internal sealed partial class ChildNotes(string dataDirectory)
 {
@@ -41,12 +41,17 @@ internal sealed partial class ChildNotes(string dataDirectory)
     {
         // Read with a timeout: the environment of an unrelated process that hangs on a lost file system may block
         // forever.
+        // A session's leader is the process whose id is the session's id.
         var leaders = ProcessEntry.ListAll().FindAll(each => each.Id == each.Session);
         var reads = leaders.ConvertAll(each => Task.Run(() => HasNote(each) ? each : null));
         Task.WhenAll(reads).Wait(Timeout);
         var markedLeaders =
             reads.Where(each => each.IsCompleted).Select(each => each.Result).Concat(ReadLegacyNoteFiles());
-        return markedLeaders.OfType<ProcessEntry>().Count(KillSession);
+        var killedCount = 0;
+        foreach (var leader in markedLeaders.OfType<ProcessEntry>())
+            if (KillSession(leader))
+                killedCount++;
+        return killedCount;
     }
 
     /// <summary>Whether the environment of a process has a note that identifies this very process.</summary>

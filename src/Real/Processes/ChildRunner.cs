@@ -7,7 +7,8 @@ namespace Ocf.Real;
 /// the node's thread: starting a program takes milliseconds, and is not done at realtime priority.
 /// </summary>
 /// <remarks>
-/// No child waits for the end of another. How many run at once is for Core to decide, where it is simulated and shown.
+/// This class does not limit how many children run at once. <c>Ocf.Core</c> sets that limit, so that the simulator
+/// covers it too.
 /// </remarks>
 internal sealed class ChildRunner : IDisposable
 {
@@ -208,6 +209,7 @@ internal sealed class ChildRunner : IDisposable
     {
         while (Libc.PeekDead() is > 0 and var process)
         {
+            // Poll reaps this runner's own children. Until then, PeekDead would return the same process again.
             if (IsTrackedChild(process)) return;
             _ = Libc.Wait(process, out _, Libc.WaitNoHang);
         }

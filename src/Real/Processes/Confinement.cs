@@ -5,7 +5,13 @@ namespace Ocf.Real;
 /// <summary>Gives a child its control group, limits and user, none of which <c>posix_spawn</c> can do.</summary>
 internal static class Confinement
 {
-    // Each step is tested before the program runs, so that its failure is not mistaken for the program's exit code.
+    // The script receives the control group's folder, the options for prlimit, and the user. Each may be empty.
+    // 1. 'try' runs a command and keeps its output in $ocf_said. If the command fails, the script prints that output
+    //    and exits.
+    // 2. The shell moves itself into the control group and sets its own limits. The program inherits both.
+    // 3. Without a user, the shell executes the program directly.
+    // 4. Otherwise it looks up the user's group and home folder, and executes the program through setpriv. It first
+    //    tries setpriv with the command 'true', so that a failure of setpriv is not mistaken for the program's.
     private const string Script = """
         ocf_group=$1 ocf_limits=$2 ocf_user=$3; shift 3
         try() { ocf_said=$("$@" 2>&1) || { echo "$0: $ocf_said" >&2; exit 1; }; }

@@ -17,9 +17,12 @@ internal sealed class ProcessWatch(string pidFile) : PassiveWatch
             Thread.Sleep(PollMilliseconds);
             pidfd = OpenPidfd();
         }
+
+        // Wait in short polls, so that the loop notices when the watch has been disposed (IsOver).
         while (pidfd >= 0)
         {
-            if (!IsOver && !WaitForExit(pidfd, PollMilliseconds)) continue;
+            var shouldKeepWaiting = !IsOver && !WaitForExit(pidfd, PollMilliseconds);
+            if (shouldKeepWaiting) continue;
             _ = Libc.Close(pidfd);
             // Read the pid file again, because a daemon that hands over to a successor has not failed.
             pidfd = IsOver ? -1 : OpenPidfd();
@@ -31,8 +34,9 @@ internal sealed class ProcessWatch(string pidFile) : PassiveWatch
     /// </summary>
     private int OpenPidfd()
     {
-        // The service owns the file, so the file may be anything: endless, a pipe without a writer, or a link to a
-        // watchdog, which resets the machine once root has opened and closed it.
+        // The service owns the pid file, so the file is not trusted. The open must not block, in case it is a pipe. It
+        // must not follow a link, because opening and closing a watchdog device resets the machine. The read is short,
+        // in case the file is endless.
         var file = Libc.Open(pidFile, Libc.ReadOnly | Libc.NonBlocking | Libc.NoFollow | Libc.CloseOnExec);
         if (file < 0) return -1;
         Span<byte> text = stackalloc byte[32];
@@ -45,6 +49,7 @@ internal sealed class ProcessWatch(string pidFile) : PassiveWatch
             ? Libc.OpenProcess(id, flags: 0)
             : -1;
         if (pidfd < 0 || !WaitForExit(pidfd, milliseconds: 0)) return pidfd;
+        // The process has already exited.
         _ = Libc.Close(pidfd);
         return -1;
     }

@@ -132,9 +132,11 @@ internal sealed partial class ChildProcess
     /// </summary>
     public void Kill()
     {
+        // A negative id addresses the whole process group.
         if (!HasExited) ProcessEntry.Signal([_id, .. ProcessEntry.GetDescendants(_id), -_id], ProcessEntry.Kill);
     }
 
+    /// <summary>Starts a child with <paramref name="spawn"/>, which returns a process id or a negated errno.</summary>
     private static int Start(Launch launch, Func<Launch, int> spawn)
     {
         var id = spawn(launch);

@@ -59,8 +59,8 @@ internal static unsafe partial class Spawn
     }
 
     /// <summary>
-    /// Calls <c>posix_spawn</c>, and destroys the file actions afterwards.
-    /// <paramref name="signalsToReset"/>: a bit mask of the signals that get their default action in the child.
+    /// Calls <c>posix_spawn</c>, and destroys the file actions afterwards. <paramref name="signalsToReset"/> is a bit
+    /// mask of the signals that get their default action in the child.
     /// </summary>
     private static int Start(Launch launch, byte* actions, short flags, ulong signalsToReset)
     {
@@ -93,9 +93,9 @@ internal static unsafe partial class Spawn
     }
 
     /// <summary>
-    /// Resets SIGCHLD to its default where exit codes would otherwise be lost. The kernel discards them if SIGCHLD is
-    /// ignored. On a terminal the runtime handles the signal, and as process 1 of a container it then reaps every
-    /// child.
+    /// Resets SIGCHLD to its default action in the two cases in which a child's exit code would be lost. If SIGCHLD is
+    /// ignored, the kernel discards exit codes. If this is process 1 of a container and has a terminal, the .NET
+    /// runtime handles SIGCHLD and reaps every child.
     /// </summary>
     private static void KeepExitCodes()
     {

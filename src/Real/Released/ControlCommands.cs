@@ -43,13 +43,17 @@ internal sealed class ControlCommands
         _events = events;
     }
 
-    /// <summary>Executes a request. A verb that begins with "foresee" only previews its effect.</summary>
+    /// <summary>
+    /// Executes a request, whose field <c>Do</c> is its verb. A verb that begins with "foresee" only previews its
+    /// effect. The JSON fields are reused: for a ticket or an attribute, <c>Resource</c> is its name and <c>Command</c>
+    /// is its new value.
+    /// </summary>
     /// <param name="caller">The description of the client's user.</param>
     public Task<ControlAnswer> ExecuteAsync(ControlRequest request, string caller) => request.Do switch
     {
         "status" => ReportStatusAsync(request),
-        "configuration" => Task.FromResult(Send(_getRunningConfiguration())),
-        "without-key" or "without-former-key" => FindWithoutKeyAsync(request.Do != "without-key"),
+        "configuration" => Task.FromResult(ReportConfiguration()),
+        "without-key" or "without-former-key" => FindWithoutKeyAsync(isPrevious: request.Do != "without-key"),
         "cib" => ReportCibAsync(),
         "foresee-ticket" => PreviewAsync(
             new PreviewAttribute(AttributeName.Ticket(request.Resource ?? "").Key, request.Command)),
@@ -86,10 +90,16 @@ internal sealed class ControlCommands
     }
 
     /// <summary>Answers with the configuration that the node runs.</summary>
-    private static ControlAnswer Send(NextConfiguration running) =>
-        new(Configuration: new RunningConfiguration(running.Agreed.Number, running.File));
+    private ControlAnswer ReportConfiguration()
+    {
+        var running = _getRunningConfiguration();
+        return new ControlAnswer(Configuration: new RunningConfiguration(running.Agreed.Number, running.File));
+    }
 
-    /// <summary>Passes an encoded command to the component that accepts it.</summary>
+    /// <summary>
+    /// Passes an encoded command to the component that accepts it. An empty answer means success, and one with a text
+    /// is an error.
+    /// </summary>
     private ControlAnswer Send(byte[] bytes, string caller)
     {
         var command = _node.Codec.DecodeMessage(bytes);
@@ -111,7 +121,7 @@ internal sealed class ControlCommands
     private Task<ControlAnswer> HandleOperatorCommandAsync(ControlRequest request, string caller)
     {
         var isPreview = request.Do == "foresee";
-        // These two verbs wrap another one, which is in the field Command.
+        // "foresee" (preview) and "for-a-time" (with a lifetime) wrap another verb, which is in the field Command.
         var verb = isPreview || request.Do == "for-a-time" ? request.Command : request.Do;
         if (OperatorActionKind.All.FirstOrDefault(each => each.Word == verb) is not { } kind)
         {

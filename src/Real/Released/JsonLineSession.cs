@@ -11,8 +11,8 @@ namespace Ocf.Real;
 /// limited, and a client that does not read is disconnected, so no client can make the node use unbounded memory.
 /// </summary>
 /// <remarks>
-/// This folder keeps the JSON line protocol working. <c>ControlCommands</c> translates its requests into declared
-/// requests, and <c>ControlClient</c> is its client.
+/// This folder keeps the JSON line protocol working. <c>ControlCommands</c> translates each JSON request into a request
+/// of the current protocol, and <c>ControlClient</c> is the client side.
 /// </remarks>
 /// <param name="access">The rights of the client's user, or null if it has none.</param>
 /// <param name="onRequest">Called for each line that the client sends.</param>
@@ -39,6 +39,7 @@ internal sealed class JsonLineSession(
     private async Task HandleAsync(Stream stream, ControlRequest? request)
     {
         onRequest();
+        // The field Do holds the verb of the request.
         var needed = request?.Do is "status" or "watch" ? ClientAccess.Read : ClientAccess.Administer;
         var isAllowed = access >= needed; // False for a user without rights (null).
         if (!isAllowed)

@@ -15,6 +15,7 @@ namespace Ocf.Real;
 /// <param name="Coordinator">Whether the reporting node is the coordinator.</param>
 /// <param name="Nodes">All configured nodes.</param>
 /// <param name="View">The reporting node's view; null if it has none.</param>
+/// <param name="Stable">Whether the reporting node is the coordinator, and has nothing left to do.</param>
 /// <param name="KnowsAll">Whether <paramref name="Resources"/> covers every member.</param>
 /// <param name="Standby">The names of the nodes in standby.</param>
 /// <param name="Missing">Messages about agents that the configuration names and this node cannot run.</param>
@@ -67,12 +68,14 @@ public sealed record NodeStatus(
     {
         foreach (var resource in Resources)
         {
+            // A resource that stands alone counts as a group with the resource's id.
             var group = resource.Group == "" ? resource.Id : resource.Group;
             if (!IsAffectedBy(order, resource, group)) continue;
             var why = Groups.FirstOrDefault(each => each.Id == group)?.Obstacle;
             if (why is not (null or "")) return why;
         }
 
+        // "lock" asks a node to leave the cluster. A command without a node concerns the reporting node.
         var isLockedNodeStillInView = order.Do == "lock" && View?.Has(order.Node ?? Node) == true;
         return isLockedNodeStillInView
             ? "the node stays a member while quorum needs its vote, or while it cannot be emptied"
@@ -80,8 +83,8 @@ public sealed record NodeStatus(
     }
 
     /// <summary>
-    /// Whether the command names this resource or its group. A command that names none affects the resources that are
-    /// not yet stopped on its node, if that is in standby.
+    /// Whether the command names this resource or its group. A command that names no resource concerns a node. If that
+    /// node is in standby, the command affects each resource that is not yet stopped there.
     /// </summary>
     private bool IsAffectedBy(ControlRequest order, LocalResourceStatus resource, string group)
     {
@@ -97,6 +100,7 @@ public sealed record ConfiguredNode(string Name, int Number, bool Remote = false
 /// <summary>The current view.</summary>
 /// <param name="Members">The members, oldest first. The first is the coordinator.</param>
 /// <param name="LastSeen">By node index: the newest epoch in which any member agreed to a view with that node.</param>
+/// <param name="Founder">The node that formed the view. With the epoch, it makes up the view's id.</param>
 /// <param name="Level">The protocol level in force. Nodes of level 1 do not report it.</param>
 public sealed record ViewStatus(
     ulong Epoch, string Founder, IReadOnlyList<MemberStatus> Members, IReadOnlyList<ulong> LastSeen, int Level = 1)
@@ -193,6 +197,8 @@ public sealed record PlaceStatus(string Node, string Text, int? Score);
 
 /// <summary>Numbers for monitoring the health of the node.</summary>
 /// <param name="Refused">The received messages that were dropped because the node could not keep up.</param>
+/// <param name="WorstAlarmLatenessMilliseconds">The longest delay with which a timer has fired.</param>
+/// <param name="Realtime">Whether the node runs with real-time priority.</param>
 public sealed record NodeCounters(
     long Steps,
     long PacketsSent,

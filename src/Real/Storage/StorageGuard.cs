@@ -3,9 +3,9 @@ using System.Globalization;
 namespace Ocf.Real;
 
 /// <summary>
-/// The rules by which storage fences its own users (paper 4.4.3, after Brower's GRITS). The storage belongs to one
-/// group, and refuses any fencing token older than the newest one it has accepted. Only a coordinator with quorum
-/// issues tokens.
+/// The state and rules of shared storage that itself refuses the writes of fenced nodes (paper 4.4.3, after Brower's
+/// GRITS protocol). The storage belongs to one group of nodes, and refuses any request whose fencing token is older
+/// than the newest one it has accepted. Only a coordinator with quorum issues tokens.
 /// </summary>
 /// <param name="Group">Empty until the first <c>set-group</c>.</param>
 /// <param name="Generation">The newest fencing token that has been accepted.</param>

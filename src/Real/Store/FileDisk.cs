@@ -17,6 +17,7 @@ public sealed class FileDisk : IDisk, IDisposable
     /// <summary>The number of bytes that may be queued before the disk is considered stuck.</summary>
     public const int MaxWaiting = 32 << 20;
 
+    // A lock with Wait and Pulse, like Monitor, but safe for the node's realtime thread. GateHold holds it.
     private readonly SystemGate _gate = new();
     private readonly RecordFiles _files;
     private readonly Action<long> _onDurable;
@@ -69,6 +70,7 @@ public sealed class FileDisk : IDisk, IDisposable
 
     internal SyncLatency Latency { get; } = new();
 
+    /// <summary>Queues a record. Its sequence number is reported to the callback once the record is durable.</summary>
     public void Write(long sequence, Record record)
     {
         _writer.Clear();
@@ -138,6 +140,7 @@ public sealed class FileDisk : IDisk, IDisposable
         return [.. records];
     }
 
+    /// <summary>Queues a change, and fails the disk if too many bytes are waiting.</summary>
     private void Enqueue(long sequence, in StoreChange change)
     {
         using (new GateHold(_gate))
@@ -152,6 +155,7 @@ public sealed class FileDisk : IDisk, IDisposable
         Fail($"{MaxWaiting >> 20} MiB wait for a disk that does not answer");
     }
 
+    /// <summary>The disk's thread: writes and syncs one batch after another, until disposal or a failure.</summary>
     private void RunWriter()
     {
         while (true)

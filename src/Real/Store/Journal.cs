@@ -130,7 +130,7 @@ internal static class Journal
         if (!isCrcValid && !isFramed) return false;
         // Without a matching checksum, only the length field says where the batch ends.
         if (!isCrcValid) rest = rest[..length];
-        // Look for a sector of zeros. The first step covers only the bytes up to the next sector boundary of the file.
+        // Look for a sector of zeros. The first piece examined ends at the next sector boundary of the file.
         for (var size = SectorSize - offset % SectorSize; rest.Length > 0; size = SectorSize)
         {
             var sector = rest[..Math.Min(size, rest.Length)];

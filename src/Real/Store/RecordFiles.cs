@@ -59,7 +59,7 @@ internal sealed class RecordFiles : IDisposable
                 + "from one backup");
         foreach (var batch in journal.Batches) ApplyNextBatch(batch);
         TornBytes = bytes.Length - journal.GoodLength;
-        // Give the reserve the size of the store, by which Lend decides whether space is low.
+        // Pass the store's size to the reserve first, because Lend uses that size to decide whether space is low.
         Reserve.OnWritten(_records.Length, Reserve.PreallocationBytes);
         using (Reserve.Lend())
         {
@@ -82,7 +82,10 @@ internal sealed class RecordFiles : IDisposable
         Reserve.Refill();
     }
 
-    /// <summary>The disk space that is set aside for this store. <c>Lend</c> frees it during a write.</summary>
+    /// <summary>
+    /// The disk space that is set aside for this store. <c>Lend</c> frees that space until its result is disposed, but
+    /// only if the disk is nearly full or the call is forced.
+    /// </summary>
     public StoreReserve Reserve { get; }
 
     public StoredRecords Records => _records;
@@ -108,8 +111,9 @@ internal sealed class RecordFiles : IDisposable
             DurableFile.Write(journal, _buffer.GetBuffer().AsSpan(0, (int)_buffer.Length));
         _allocatedEnd = Math.Max(_allocatedEnd, end);
         foreach (var change in changes) _records.Apply(change);
-        // A quarter of the preallocation gets used only if topping up has kept failing. Fold then, because a new
-        // journal reuses the blocks of the old one, so the store can run indefinitely on a disk that stays full.
+        // The preallocation is normally topped up once an eighth of it is used. If a quarter is used, the top-ups have
+        // kept failing for lack of space. Fold then: a new journal reuses the blocks of the old one, so the store can
+        // run indefinitely on a disk that stays full.
         var isLowOnSpace = _allocatedEnd - end < Reserve.PreallocationBytes * 3 / 4;
         var shouldFold = end >= _retryFoldAtLength && (isLowOnSpace || IsWorthCompacting(end));
         if (shouldFold) Fold(isLowOnSpace);

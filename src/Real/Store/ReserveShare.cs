@@ -1,8 +1,8 @@
 namespace Ocf.Real;
 
 /// <summary>
-/// One part of the <see cref="StoreReserve"/>: a set of placeholder files that reserve inodes. The first of them also
-/// reserves the blocks.
+/// One part of the <see cref="StoreReserve"/>, the disk space that is set aside for when the file system is full. It is
+/// a set of placeholder files, each of which reserves an inode. The first file also reserves the blocks.
 /// </summary>
 /// <param name="firstFileNumber">The number that names the first file.</param>
 internal sealed class ReserveShare(string folder, int firstFileNumber)
@@ -35,8 +35,11 @@ internal sealed class ReserveShare(string folder, int firstFileNumber)
         if (FileSpace.TryAllocate(file, folder, _reservedBytes, targetBytes))
             _reservedBytes = Math.Max(_reservedBytes, targetBytes);
         var stepBytes = targetBytes / AllocationSteps;
-        while (_reservedBytes < targetBytes && FileSpace.TryAllocate(
-            file, folder, _reservedBytes, _reservedBytes + stepBytes)) _reservedBytes += stepBytes;
+        while (_reservedBytes < targetBytes)
+        {
+            if (!FileSpace.TryAllocate(file, folder, _reservedBytes, _reservedBytes + stepBytes)) break;
+            _reservedBytes += stepBytes;
+        }
 
         // The first file exists by now. The others are empty, and reserve only their inodes.
         _reservedInodes = Math.Max(1, _reservedInodes);

@@ -62,13 +62,13 @@ internal sealed class StoreReserve(string directory)
     public void OnClosed() => _isJournalLow = false;
 
     /// <summary>Releases both shares until the result is disposed, but only if space is low.</summary>
-    /// <param name="force">True to free it in any case, because an allocation has already failed.</param>
+    /// <param name="force">True to release them in any case, because an allocation has already failed.</param>
     public Loan Lend(bool force = false) => force || IsSpaceLow ? Release(_storeShare, _configurationShare) : default;
 
     /// <summary>
-    /// Like <c>Lend</c>, but frees only the share for configuration files. A program that floods the disk takes all
-    /// space that is freed. Freeing the store's share here could therefore lose it, and without that share the node
-    /// has to leave the cluster.
+    /// Like <c>Lend</c>, but releases only the share for configuration files. A program that floods the disk could take
+    /// any released space. The store's share is not put at that risk, because without it the node has to leave the
+    /// cluster.
     /// </summary>
     public Loan LendForConfigurationFiles() => IsSpaceLow ? Release(_configurationShare) : default;
 
@@ -148,6 +148,7 @@ internal sealed class StoreReserve(string directory)
         {
             _activeLoans--;
             if (_activeLoans > 0) return;
+            // Sync the parent of the reserve folder, and then allocate the placeholders again.
             IgnoreIoErrors(() => DurableFile.SyncEntry(Path.Combine(directory, FolderName)));
             IgnoreIoErrors(AllocateShares);
         }

@@ -6,8 +6,8 @@ using Ocf.Plugins;
 namespace Ocf.Real;
 
 /// <summary>
-/// Encodes the frames that follow the hello. Each is either a message, or the tag zero, which no message uses, followed
-/// by an error text.
+/// Encodes and decodes the frames that a node and an arbiter exchange after their initial hello. A frame holds either a
+/// message or an error. An error frame begins with the byte zero, which no message uses as its tag, followed by text.
 /// </summary>
 internal static class ArbiterFrames
 {

@@ -7,7 +7,8 @@ using Ocf.Kernel;
 namespace Ocf.Real;
 
 /// <summary>
-/// The layout of a quorum disk (paper 4.2.4): a header block, then a block for each node, which only that node writes.
+/// Reads and writes a quorum disk (paper 4.2.4). The disk has a header block, and then one block for each node, which
+/// only that node writes.
 /// </summary>
 /// <remarks>
 /// A block has a CRC (4 bytes) over the rest of its first 512 bytes, a length (4), the disk's identity (8), the
@@ -21,6 +22,10 @@ internal sealed class QuorumDiskFile(string path, string cluster, ISharedDisk? d
     public const int MinBytes = 1 << 20;
 
     private const int BlockLength = DirectFile.BlockLength;
+
+    // The positions of the fields in a block. The CRC is at offset zero.
+    private const int LengthOffset = 4;
+    private const int IdentityOffset = 8;
     private const int ContentOffset = 16;
     private const int SectorLength = ContentOffset + QuorumDiskCall.MaxSectorBytes;
     private const string Magic = "ocf quorum disk 1 ";
@@ -65,13 +70,16 @@ internal sealed class QuorumDiskFile(string path, string cluster, ISharedDisk? d
         WriteBlock(file, index: 0, NewIdentity(), HeaderContent);
     }
 
-    /// <inheritdoc cref="QuorumDiskCall"/>
+    /// <summary>
+    /// Writes this node's block, or erases the disk if the call asks for that. Then returns the blocks of all nodes.
+    /// </summary>
     public QuorumDiskReply Exchange(NodeId self, QuorumDiskCall call) => DirectFile.Use(path, disk, file =>
     {
         var identity = ReadIdentity(file);
         // Write only if the caller knows the disk's current identity. A new identity invalidates every node's block.
         if (call.Identity == identity && call.Erases)
         {
+            // Erasing needs only a new identity in the header, because blocks with the old identity read as empty.
             identity = NewIdentity();
             WriteBlock(file, index: 0, identity, HeaderContent);
         }
@@ -95,10 +103,12 @@ internal sealed class QuorumDiskFile(string path, string cluster, ISharedDisk? d
     /// <summary>Decodes a block. Returns null if its checksum or length is wrong.</summary>
     private static (ulong Identity, byte[] Content)? ParseBlock(ReadOnlySpan<byte> block)
     {
-        var length = BinaryPrimitives.ReadInt32LittleEndian(block[4..]);
-        var isCrcValid = BinaryPrimitives.ReadUInt32LittleEndian(block) == Crc32.HashToUInt32(block[4..SectorLength]);
+        var length = BinaryPrimitives.ReadInt32LittleEndian(block[LengthOffset..]);
+        var storedCrc = BinaryPrimitives.ReadUInt32LittleEndian(block);
+        var isCrcValid = storedCrc == Crc32.HashToUInt32(block[LengthOffset..SectorLength]);
         if (!isCrcValid || length is < 0 or > QuorumDiskCall.MaxSectorBytes) return null;
-        return (BinaryPrimitives.ReadUInt64LittleEndian(block[8..]), block.Slice(ContentOffset, length).ToArray());
+        var identity = BinaryPrimitives.ReadUInt64LittleEndian(block[IdentityOffset..]);
+        return (identity, block.Slice(ContentOffset, length).ToArray());
     }
 
     private static void WriteBlock(ISharedDisk file, int index, ulong identity, ReadOnlySpan<byte> content)
@@ -106,10 +116,10 @@ internal sealed class QuorumDiskFile(string path, string cluster, ISharedDisk? d
         using var buffer = new AlignedBlocks(1);
         var block = buffer.Bytes;
         block.Clear();
-        BinaryPrimitives.WriteInt32LittleEndian(block[4..], content.Length);
-        BinaryPrimitives.WriteUInt64LittleEndian(block[8..], identity);
+        BinaryPrimitives.WriteInt32LittleEndian(block[LengthOffset..], content.Length);
+        BinaryPrimitives.WriteUInt64LittleEndian(block[IdentityOffset..], identity);
         content.CopyTo(block[ContentOffset..SectorLength]);
-        BinaryPrimitives.WriteUInt32LittleEndian(block, Crc32.HashToUInt32(block[4..SectorLength]));
+        BinaryPrimitives.WriteUInt32LittleEndian(block, Crc32.HashToUInt32(block[LengthOffset..SectorLength]));
         file.Write(block, index * BlockLength);
     }
 

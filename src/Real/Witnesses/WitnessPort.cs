@@ -17,8 +17,8 @@ internal sealed class WitnessPort(NodeId self, ClusterKey key, ChildRunner child
         ["PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL=C.UTF-8"];
 
     /// <summary>
-    /// Serialises the access to each quorum disk. It is static, because a hung write must also block the next
-    /// incarnation in this process. The lock of <see cref="DiskServer"/> blocks the next process.
+    /// Serialises the access to each quorum disk. It is static, because a write that hangs must also block the node's
+    /// next incarnation in this process. Between processes, the lock of <see cref="DiskServer"/> does the same.
     /// </summary>
     private static readonly ConcurrentDictionary<(string Device, NodeId Node), SemaphoreSlim> DiskLocks = new();
 
@@ -111,7 +111,8 @@ internal sealed class WitnessPort(NodeId self, ClusterKey key, ChildRunner child
     {
         var run = children.RunAsync(
             new ChildSpec("/bin/sh", ["-c", command], Environment, Input: "", timeout, IsUrgent: true));
-        // The runner gives a child that ignores SIGTERM a grace period, for which a vote must not wait.
+        // A child that ignores SIGTERM gets a grace period from the runner, so the run may outlast its timeout. A vote
+        // must not wait for that, so stop waiting at the timeout, and treat an unfinished run as timed out.
         await ((Task)run).WaitAsync(timeout, Time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var result = run.IsCompleted
             ? await run.ConfigureAwait(false)
@@ -142,6 +143,7 @@ internal sealed class WitnessPort(NodeId self, ClusterKey key, ChildRunner child
         {
             try
             {
+                // Open the disk on first use. Without Disks it is null, and QuorumDiskFile opens the device itself.
                 var disk = _disks.GetOrAdd(call.Device, path => Disks?.Add(path, isExclusive: true));
                 return new QuorumDiskFile(call.Device, _key.Name, disk).Exchange(self, call);
             }

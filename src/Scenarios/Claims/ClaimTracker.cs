@@ -32,6 +32,10 @@ internal abstract class ClaimTracker(Scenario scenario, Claim claim)
     protected void Fail(TimeSpan at, FailureKind kind, string explanation) =>
         Failure = new ClaimResult(claim, Verdict.Failed, kind, at, explanation, Seen: false);
 
+    /// <summary>
+    /// Creates the result of a claim that has held. <paramref name="seen"/> matters only for a claim that must be true
+    /// in some run, and says whether it was true in this one.
+    /// </summary>
     protected ClaimResult CreateHeldResult(TimeSpan at, string explanation, bool seen = true) =>
         new(claim, Verdict.Held, Kind: null, at, explanation, seen);
 

@@ -2,16 +2,18 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// Detects an <c>eventually</c> claim that has held only because its fault had not yet taken effect. For example, a
-/// partition takes seconds to stop a resource, so "the resource runs" is still true right after the step. The
-/// <c>EventuallyTracker</c> then has this class keep watching the condition, and adds a remark if it becomes false and
-/// is not true again by the claim's deadline.
+/// partition takes seconds to stop a resource, so "the resource runs" is still true right after the scenario's step.
+/// After the claim has held, <c>EventuallyTracker</c> has this class keep watching the claim's condition. The tracker
+/// adds a remark to the result if the condition becomes false, and is not true again by the claim's deadline.
 /// </summary>
 internal sealed class DelayedEffectDetector(Claim claim)
 {
     // When the claim's step ran; null while nothing is watched.
     private TimeSpan? _stepRanAt;
 
-    /// <summary>When the condition became false without being true again in time; null if it did not.</summary>
+    /// <summary>
+    /// Since when the condition has been false; null while it is true. The value is final once the deadline has passed.
+    /// </summary>
     public TimeSpan? FalseSince { get; private set; }
 
     /// <summary>Starts to watch, unless an earlier watch has already found the condition false.</summary>
@@ -20,7 +22,10 @@ internal sealed class DelayedEffectDetector(Claim claim)
         if (FalseSince is null) _stepRanAt = stepRanAt;
     }
 
-    /// <summary>Ends the watch if the condition is still true, because the new step could cause what follows.</summary>
+    /// <summary>
+    /// Ends the watch when a later step starts while the condition is still true. If the condition became false from
+    /// now on, the later step could be the cause.
+    /// </summary>
     public void OnStepStarted(TimeSpan now)
     {
         if (FalseSince is null && now > _stepRanAt) _stepRanAt = null;
@@ -37,8 +42,9 @@ internal sealed class DelayedEffectDetector(Claim claim)
             return;
         }
 
-        // That is the claim's condition. Judge returns null if the facts of this run cannot tell.
-        if (claim.That.Judge(facts) == false) FalseSince ??= now;
+        // Judge returns null if the facts of this run cannot tell, which does not count as false.
+        var condition = claim.That;
+        if (condition.Judge(facts) == false) FalseSince ??= now;
         else FalseSince = null;
     }
 }

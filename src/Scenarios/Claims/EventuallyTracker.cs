@@ -6,15 +6,23 @@ namespace Ocf.Scenarios;
 /// open ones, so only the oldest open one is remembered.
 /// </summary>
 /// <remarks>
-/// <c>Claim.That</c> is the condition. Its "values" are a text that shows the facts on which it depends, for messages.
-/// A world is the environment in which the scenario runs, such as the simulator or the lab. A world that cannot observe
-/// a fact evaluates the condition to null, and a deadline that is missed for that reason leaves the claim undecided.
+/// <para>
+/// For example, take a claim with a deadline (<c>Within</c>) of 10 s and a hold of 2 s, whose step starts at 5 s. The
+/// condition (<c>Claim.That</c>) must become true by 15 s, and then stay true for 2 s.
+/// </para>
+/// <para>
+/// The condition's "values" are a text for messages, which shows the facts that the condition depends on. A "world" is
+/// where the scenario runs: the simulator or the lab. If the world cannot observe a fact, the condition evaluates to
+/// null. A deadline that is missed for that reason leaves the claim undecided.
+/// </para>
 /// </remarks>
 internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimTracker(scenario, claim)
 {
+    // Detects a condition that passed only because it was observed before the step took effect, and then turned false.
     private readonly DelayedEffectDetector _delayedEffect = new(claim);
 
-    // When the oldest open obligation began; null if none is open. A negative After means the start of the run.
+    // When the oldest open obligation began; null if none is open. Claim.After is the index of the 'after' step. It is
+    // negative if the claim has no such step, and the obligation then opens at the start of the run.
     private TimeSpan? _openSince = claim.After < 0 ? TimeSpan.Zero : null;
 
     // Since when the condition has been true without a break; null while it is not.
@@ -108,8 +116,11 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
 
     public override ClaimResult Finish(TimeSpan now)
     {
+        // An earlier deadline passed while the condition could not be evaluated.
         if (_valuesAtUnknownDeadline != "")
             return CreateUndecidedResult(now, $"not known in this world: {_valuesAtUnknownDeadline}");
+
+        // No obligation is open: either one was fulfilled, or the 'after' step never ran.
         if (_openSince is not { } openedAt)
         {
             return _isFulfilled
@@ -117,6 +128,7 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
                 : CreateUndecidedResult(now, $"{DescribeStep(Claim.After)}, after which it is due, never ran");
         }
 
+        // An obligation is open. It may be fulfilled by now, or have missed its deadline.
         if (_trueSince is { } trueSince && TryFulfill(trueSince, openedAt, now))
             return CreateHeldResult(_fulfilledAt, $"true {FormatTime(_fulfilledAt)} after the start");
         var deadline = openedAt + Claim.Within;
@@ -126,6 +138,7 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
             return Failure ?? CreateUndecidedResult(now, $"not known in this world: {_valuesAtUnknownDeadline}");
         }
 
+        // The run ended too early to tell.
         return CreateUndecidedResult(
             now,
             _trueSince is null
@@ -187,6 +200,7 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
             return;
         }
 
+        // The condition was true for a while, but not for the whole hold. Report the failure at that interruption.
         var holdMessage = $"true for only {FormatTime(lasted)} of {TimeText.Write(Claim.Hold)}: {valuesAtBreak}";
         Fail(at, FailureKind.Liveness, at < deadline ? $"{holdMessage}; still {deadlineMessage}" : holdMessage);
     }

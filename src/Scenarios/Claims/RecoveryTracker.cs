@@ -8,7 +8,8 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class RecoveryTracker(Scenario scenario, Claim claim) : ClaimTracker(scenario, claim)
 {
-    // Null until the claim's step has run. If After is negative, the claim counts from the start of the run instead.
+    // Claim.After is the index of the step from which the time is counted, or negative to count from the start of the
+    // run. The deadline is null until that step has started.
     private TimeSpan? _deadline = claim.After < 0 ? claim.Within : null;
 
     // Whether the condition has been evaluated at or after the current deadline.
@@ -17,8 +18,8 @@ internal sealed class RecoveryTracker(Scenario scenario, Claim claim) : ClaimTra
     private bool _isWindowClosed;
     private TimeSpan _lastObserved;
 
-    // The condition's values when this world (the simulator or the lab) last could not evaluate it; null if it always
-    // could.
+    // The text that explains the condition's values, from the last time that the condition could not be evaluated; null
+    // if it always could. That happens when the environment (the simulator or the lab) lacks a fact.
     private string? _unknownValues;
 
     public override bool IsDecided =>
@@ -29,14 +30,15 @@ internal sealed class RecoveryTracker(Scenario scenario, Claim claim) : ClaimTra
         get
         {
             if (Failure is not null || _isWindowClosed) return null;
-            // Return the earlier of the deadline and the closing time. A null closing time compares as false.
             if (_deadline is not { } deadline || _hasReachedDeadline) return ClosingTime;
+            // Return the earlier of the deadline and the closing time. A null closing time compares as false.
             return ClosingTime < deadline ? ClosingTime : deadline;
         }
     }
 
     /// <summary>
-    /// When the window closes; null if it has no end, or if a step ends it. A negative step index means a time.
+    /// The time at which the window closes; null if it has no end, or if a step ends it. <c>Until</c> holds either the
+    /// index of a step, or a negative index and a time.
     /// </summary>
     private TimeSpan? ClosingTime => Claim.Window.Until is { Step: < 0 } until ? until.Time : null;
 

@@ -4,7 +4,7 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// The base class of clients whose requests and answers are reported to the checkers (<see cref="ProgramTalked"/>).
-/// MODEL: a client is woken for up to 40 turns, and then leaves or dies.
+/// MODEL: a client gets up to 40 turns, with a pause before each. It then ends, and a new client replaces it.
 /// </summary>
 internal abstract class CheckedClient(ClientWorkload workload, NodeId node, RandomSource random) : ITimedClient
 {
@@ -73,6 +73,8 @@ internal abstract class CheckedClient(ClientWorkload workload, NodeId node, Rand
         if (_hasEnded) return;
         _hasEnded = true;
         ReportToCheckers(message: null);
+
+        // Half of the clients die without a word, and the others end their calls properly.
         var hasDied = random.Below(2) == 0;
         _link?.EndCall(FirstCall, hasDied);
         _link?.EndCall(_lastCall, hasDied);

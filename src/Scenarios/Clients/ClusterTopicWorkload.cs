@@ -15,20 +15,23 @@ internal sealed class ClusterTopicWorkload(IClientEnvironment stage, Workload wo
 
     protected override void StartClient(NodeId node, RandomSource random)
     {
-        // One client in three reads a topic about views, incarnations (Lives), liveness or groups, which a separate
-        // protocol publishes. The others read any topic of the cluster.
+        // One client in three reads one of four topics that a separate protocol publishes: views (Membership),
+        // incarnations (Lives), liveness or groups. The other clients read any topic of the cluster.
         var topic = random.Below(3) == 0
             ? random.OneOf(Topics.Membership, Topics.Lives, Topics.Liveness, Topics.Groups)
             : ClusterTopic.All[(int)random.Below(ClusterTopic.All.Count)].Name;
         var openRequest = new UseTopic(topic, TopicAct.Open, Cursor: "", Number: 0, Once: "", Timeout);
-        // One client in ten removes its topic, unless that topic is exempt. After a removal the cluster publishes the
-        // current view again, and that repetition would hide a view that is wrongly published twice.
+        // One client in ten removes its topic instead of opening it, but never the three topics below. After a removal
+        // the cluster publishes the current view again, which would hide a bug that publishes a view twice.
         var removesTopic = random.Below(10) == 0 && topic is not (Topics.Membership or Topics.Lives or Topics.Audit);
         var firstRequest = removesTopic ? openRequest with { Act = TopicAct.Remove, Number = null } : openRequest;
         new Reader(this, node, random, topic, firstRequest).Start(firstRequest);
     }
 
-    /// <summary>Reads on after each batch of events, and repeats its first request after any other answer.</summary>
+    /// <summary>
+    /// Once its first request has succeeded, reads the topic from its beginning, one batch of events after another.
+    /// After any other answer, it repeats its first request.
+    /// </summary>
     private sealed class Reader(
         ClusterTopicWorkload workload, NodeId node, RandomSource random, string topic, UseTopic firstRequest)
         : ChainingClient(workload, node, random)

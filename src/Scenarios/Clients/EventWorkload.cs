@@ -80,7 +80,7 @@ internal sealed class EventWorkload(IClientEnvironment stage, Workload workload)
         {
             _isAnswered = true;
             IsWaiting = false;
-            // Place is the index of the topic that the events come from.
+            // Place is the index in _positions of the topic that the events come from.
             if (answer is EventsTold response)
                 _positions[response.Place] = _positions[response.Place] with { After = response.Last };
         }
@@ -94,11 +94,14 @@ internal sealed class EventWorkload(IClientEnvironment stage, Workload workload)
 
         protected override ClientRequest NextRequest(ClientAnswer answer) => answer switch
         {
+            // A batch of events has arrived. With a cursor, acknowledge the batch; without one, read on.
             EventsTold response when openRequest.Cursor != "" =>
                 openRequest with { Act = TopicAct.Acknowledge, Number = response.Last },
             EventsTold response => new ReadEvents(openRequest.Topic, response.Last, _subjects),
+            // The topic was opened, or a batch was acknowledged. The result has the event number to read on from.
             StateChanged { Result: (StateOutcome.Done, var after, _) } =>
                 new ReadEvents(openRequest.Topic, after, _subjects),
+            // After any other answer, start over by opening the topic.
             _ => openRequest,
         };
     }

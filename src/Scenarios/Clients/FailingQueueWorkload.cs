@@ -29,23 +29,28 @@ internal sealed class FailingQueueWorkload(IClientEnvironment stage, Workload wo
             _auditor = new Auditor(this, new RandomSource(Stage.Choices, "workload", $"{Id}/audit"));
             _auditor.OnWake();
         }
+
+        // A quarter of the clients put messages. A quarter of the others are operators, and the rest are workers.
         if (random.Below(4) == 0) new RepeatingClient(this, node, random, NextPutRequest).Start(NextPutRequest(random));
         else if (random.Below(4) == 0) new Operator(this, node, random).Start(new ListQueue(Id, After: 0));
         else new Worker(this, node, random).Start(new JoinQueue(Id));
     }
 
+    /// <summary>Lets the auditor report its listings again, now that a series of clients has ended.</summary>
     protected override void OnSlotFinished() => _auditor?.ReportedListings.Clear();
 
+    /// <summary>Creates a request that puts the next message, with a random priority, order and attempt limit.</summary>
     private ClientRequest NextPutRequest(RandomSource random)
     {
         _messageCount++;
         var text = $"{Id}/{_messageCount}";
         var priority = (int)random.Below(4);
         var attempts = (int)random.Between(1, 3);
+        // Once is empty, so the request has no id by which a repetition could be recognised.
         if (random.Below(2) == 0) return new PutWithLimit(Id, text, priority, attempts, Once: "", Timeout);
         var order = (QueueOrder)random.Below(3);
-        return new PutWithOrder(
-            Id, text + OrderedSuffix, priority, order, random.Below(3) == 0 ? null : attempts, Once: "", Timeout);
+        int? attemptLimit = random.Below(3) == 0 ? null : attempts;
+        return new PutWithOrder(Id, text + OrderedSuffix, priority, order, attemptLimit, Once: "", Timeout);
     }
 
     /// <summary>Takes messages from the queue, and finishes them, returns them or fails on them.</summary>
@@ -54,11 +59,14 @@ internal sealed class FailingQueueWorkload(IClientEnvironment stage, Workload wo
     {
         protected override ClientRequest? NextRequest(ClientAnswer answer)
         {
+            // A request refers to earlier ones by their call numbers: FirstCall has joined the queue, and LastCall has
+            // fetched the message.
             if (answer is QueuedMessage message)
             {
                 if (message.Text.EndsWith(OrderedSuffix, StringComparison.Ordinal) && RandomSource.Below(8) == 0)
                     return new ReturnToQueue(LastCall);
                 var isFailingMessage = message.Number % 3 == 0;
+                // After AttemptsBeforeBackoff attempts, the queue pauses a message before each further attempt.
                 var wasPausedTwice = message.Attempt > QueuedEntry.AttemptsBeforeBackoff + 1;
                 if (!isFailingMessage || wasPausedTwice) return new FinishInQueue(FirstCall, message.Token);
                 // Otherwise the worker takes the next message without finishing this one, which fails this attempt.
@@ -117,7 +125,8 @@ internal sealed class FailingQueueWorkload(IClientEnvironment stage, Workload wo
             if (answer is QueueListed([.., var last], IsMore: true)) RequestListing(last.Number);
             if (ReportedListings.Contains(answer)) return;
             ReportedListings.Add(answer);
-            // Report the listing as a whole client: its request, its answer, and null for its end.
+            // The checkers expect the exchanges of a complete client, so record a request, its answer, and then null,
+            // which marks the client's end.
             foreach (var message in new Message?[] { new ListQueue(workload.Id, After: 0), answer, null })
                 workload.Stage.RecordExchange(_node, new ProgramTalked(this, message));
         }

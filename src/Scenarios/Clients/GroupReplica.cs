@@ -10,7 +10,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 /// <param name="replicaId">A number that is unique to this replica.</param>
 /// <param name="matchesOtherReplicas">
-/// Receives the state after each message, and returns whether other replicas had the same state.
+/// Receives each message and the digest after it, and returns whether other replicas had the same digest.
 /// </param>
 internal sealed class GroupReplica(ulong replicaId, Func<ReceivedGroupEvent, ulong, bool> matchesOtherReplicas)
 {
@@ -58,6 +58,7 @@ internal sealed class GroupReplica(ulong replicaId, Func<ReceivedGroupEvent, ulo
                 }
 
                 return true;
+            // A state transfer to this replica begins. Events are buffered until the state has arrived.
             case GroupStateTold { Step: GroupStateStep.Coming or GroupStateStep.Begins }:
                 _isAwaitingState = true;
                 _buffered.Clear();
@@ -66,6 +67,7 @@ internal sealed class GroupReplica(ulong replicaId, Func<ReceivedGroupEvent, ulo
                 _digest = BitConverter.ToUInt64(content.Span);
                 _lineage = BitConverter.ToUInt64(content.Span[8..]);
                 return ApplyBuffered();
+            // No member that had the state is left, so this replica goes on with its own.
             case GroupStateTold { Step: GroupStateStep.Lost }:
                 return ApplyBuffered();
             default:
@@ -92,7 +94,8 @@ internal sealed class GroupReplica(ulong replicaId, Func<ReceivedGroupEvent, ulo
         foreach (var part in parts) _digest = unchecked((_digest ^ part) * FnvPrime);
         if (groupEvent.IsLoss) _lineage = unchecked(_lineage * FnvPrime ^ _digest);
         // A membership change has no sender, and is not compared.
-        return groupEvent.From == default || matchesOtherReplicas(groupEvent with { Lineage = _lineage }, _digest);
+        var isMembershipChange = groupEvent.From == default;
+        return isMembershipChange || matchesOtherReplicas(groupEvent with { Lineage = _lineage }, _digest);
     }
 }
 

@@ -36,6 +36,8 @@ internal sealed class GroupWorkload(IClientEnvironment stage, Workload workload)
         private IClientConnection? _link;
         private ulong _lastCall = JoinCall;
         private string _group = "";
+
+        // On each turn, the client sends one request. It ends after one to twenty turns.
         private long _remainingTurns = 1 + random.Below(20);
         private int _sentCount;
         private int _receivedCount;
@@ -49,7 +51,7 @@ internal sealed class GroupWorkload(IClientEnvironment stage, Workload workload)
         // This client's id in the group; null until it has seen its own join.
         private ProgramCall? _self;
 
-        // The latest transitional view, which lists the nodes that stay together.
+        // The latest transitional view. It arrives before a new view, and lists the nodes that stay together.
         private GroupViewEnds? _transitionalView;
         private MessageTold? _lastMessage;
         private bool _hasEnded;
@@ -78,6 +80,7 @@ internal sealed class GroupWorkload(IClientEnvironment stage, Workload workload)
             _remainingTurns--;
             if (isFinished)
             {
+                // Half of the clients leave cleanly, and the others die.
                 _link?.EndCall(JoinCall, hasDied: random.Below(2) == 0);
                 OnEnded();
                 return;
@@ -99,12 +102,14 @@ internal sealed class GroupWorkload(IClientEnvironment stage, Workload workload)
         {
             var messages = new Payload[1 + random.Below(3)];
             for (var i = 0; i < messages.Length; i++) messages[i] = new Payload(BitConverter.GetBytes(++_sentCount));
+            // One request in five asks for safe delivery.
             return new SayInGroup(_group, JoinCall, messages, IsSafe: random.Below(5) == 0, IsPart: false);
         }
 
         /// <summary>
-        /// Returns the next part of a long message. A new view may drop a long message that needs quorum, which would
-        /// leave a gap in the numbers of the short messages. So long messages have their own numbers: -1, -2 and so on.
+        /// Returns the next part of a long message. Long messages are numbered separately, as -1, -2 and so on. A new
+        /// view may drop a long message that needs quorum, and with shared numbers the check of the short messages
+        /// would mistake that for a gap.
         /// </summary>
         private SayInGroup NextPart()
         {
@@ -125,22 +130,7 @@ internal sealed class GroupWorkload(IClientEnvironment stage, Workload workload)
             answer = _longMessageChecker.Receive(answer);
             if (answer is GroupChanged changed)
             {
-                foreach (var joined in changed.Joined)
-                {
-                    // A client recognizes itself by its node, and by the session number that it gave as its text.
-                    var isSelf = joined.Node == stage.Cluster.NameOf(node) && joined.Text == $"{_link?.Session}";
-                    if (isSelf) _self ??= joined.Id;
-                    else _otherMembers.Add(joined.Id);
-                }
-
-                foreach (var (gone, reason) in changed.Gone)
-                {
-                    _otherMembers.Remove(gone);
-                    // A member may be lost with its node only after a transitional view without that node.
-                    var wasAnnounced = _transitionalView is not null && !_transitionalView.Together.Contains(gone.Node);
-                    if (reason == GoneReason.NodeGone && !wasAnnounced)
-                        stage.ReportWrongAnswer("a member goes with its node, and no transitional view has said so");
-                }
+                ApplyMembershipChange(changed);
             }
             else if (answer is GroupViewEnds transitionalView)
             {
@@ -162,6 +152,28 @@ internal sealed class GroupWorkload(IClientEnvironment stage, Workload workload)
 
             if (!_replica.Receive(answer))
                 stage.ReportWrongAnswer("a client has another state of its group than others have");
+        }
+
+        /// <summary>Updates the list of members, and checks that each loss of a node was announced.</summary>
+        private void ApplyMembershipChange(GroupChanged changed)
+        {
+            var stage = workload.Stage;
+            foreach (var joined in changed.Joined)
+            {
+                // A client recognizes itself by its node, and by the session number that it gave as its text.
+                var isSelf = joined.Node == stage.Cluster.NameOf(node) && joined.Text == $"{_link?.Session}";
+                if (isSelf) _self ??= joined.Id;
+                else _otherMembers.Add(joined.Id);
+            }
+
+            foreach (var (gone, reason) in changed.Gone)
+            {
+                _otherMembers.Remove(gone);
+                // A member may be lost with its node only after a transitional view without that node.
+                var wasAnnounced = _transitionalView is not null && !_transitionalView.Together.Contains(gone.Node);
+                if (reason == GoneReason.NodeGone && !wasAnnounced)
+                    stage.ReportWrongAnswer("a member goes with its node, and no transitional view has said so");
+            }
         }
 
         private void CheckMessage(MessageTold message)

@@ -6,6 +6,7 @@ namespace Ocf.Scenarios;
 /// Records the requests and answers of key-value clients in the history and in the run's trace, and measures their
 /// latencies and outages.
 /// </summary>
+/// <remarks>The history is the list of invocations and completions that a consistency checker later judges.</remarks>
 internal sealed class KvHistory(IClientEnvironment stage, string workloadId, bool keepsLatencies) : IClientTimes
 {
     private readonly List<long> _latencies = [];
@@ -32,7 +33,8 @@ internal sealed class KvHistory(IClientEnvironment stage, string workloadId, boo
     {
         var isRead = request.Function == KvFunction.Read && type == EntryType.Ok;
         AddEntry(request, type, isRead ? ToHistoryValue(request.Result) : ArgumentOf(request), error);
-        if (type == EntryType.Ok || request.IsRefused) RecordAnswer(request);
+        var hasDefiniteAnswer = type == EntryType.Ok || request.IsRefused;
+        if (hasDefiniteAnswer) RecordAnswer(request);
         else if (_hasAnswered && _outageStart < 0) _outageStart = request.InvokedAt;
     }
 
@@ -65,6 +67,7 @@ internal sealed class KvHistory(IClientEnvironment stage, string workloadId, boo
     {
         KvFunction.Read => HistoryValue.None,
         KvFunction.Write => HistoryValue.Of(request.NewValue),
+        // Compare-and-set ("cas") has two arguments.
         _ => new HistoryValue.Many([ToHistoryValue(request.Expected), HistoryValue.Of(request.NewValue)]),
     };
 

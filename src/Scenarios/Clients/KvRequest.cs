@@ -28,6 +28,7 @@ internal sealed class KvRequest(KvClient client, KvFunction function, int key, l
 
     public long? Expected => expected;
 
+    /// <summary>The time at which the client began the operation.</summary>
     public long InvokedAt { get; init; }
 
     public NodeId Node { get; set; }

@@ -26,6 +26,7 @@ internal sealed class LeaseWorkload(IClientEnvironment stage, Workload workload)
     /// <summary>One candidate in an election. It is driven by callbacks, which do nothing once it has ended.</summary>
     private sealed class Candidate(LeaseWorkload workload, NodeId node, RandomSource random, LeaseTerms terms) : IClient
     {
+        /// <summary>The id of the long-running request with which this candidate stands for election.</summary>
         private const ulong CandidacyCall = 1;
 
         private readonly IClientEnvironment _stage = workload.Stage;
@@ -73,7 +74,8 @@ internal sealed class LeaseWorkload(IClientEnvironment stage, Workload workload)
             if (isElected) return;
             ReadEntry(terms.LeadKey, leadEntry => ReadEntry(terms.RenewalKey, renewalEntry =>
             {
-                // Look returns the change that removes the leader if neither entry has changed for a whole lease.
+                // Look is given the revisions of both entries. If neither has changed for a whole lease, it returns the
+                // change that removes the leader. This candidate may have been elected during the reads.
                 var removal = terms.Look(
                     leadEntry.Value ?? "", leadEntry.Changed, renewalEntry.Changed, new TimeSpan(_stage.Now));
                 if (removal is not null && _token == 0)
@@ -89,8 +91,13 @@ internal sealed class LeaseWorkload(IClientEnvironment stage, Workload workload)
             _remainingRenewals--;
             if (hasRenewalsLeft)
             {
+                // The lease counts from the request, so a renewal that is confirmed after its end is a failure.
                 var leaseEnd = _stage.Now + terms.Validity.Ticks;
-                ApplyChange(terms.Renewal(_token), isDone => OnRenewed(isDone && _stage.Now < leaseEnd ? leaseEnd : 0));
+                ApplyChange(terms.Renewal(_token), isDone =>
+                {
+                    var isRenewedInTime = isDone && _stage.Now < leaseEnd;
+                    OnRenewed(isRenewedInTime ? leaseEnd : 0);
+                });
             }
             else if (random.CoinFlip())
             {

@@ -6,8 +6,8 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// A workload of clients that are consulted before a node leaves, and that veto, agree, hang or die. MODEL: one client
-/// in eight is an operator instead, and commands a member to leave. A step of the scenario must start that node again.
-/// A quarter of the other clients watch all members, not only their own node.
+/// in eight is an operator instead, and commands a member to leave. The workload does not start that node again, so the
+/// scenario must do that. A quarter of the other clients watch all members, not only their own node.
 /// </summary>
 internal sealed class LeaveWorkload(IClientEnvironment stage, Workload workload) : ClientWorkload(stage, workload)
 {
@@ -46,14 +46,17 @@ internal sealed class LeaveWorkload(IClientEnvironment stage, Workload workload)
     }
 
     /// <summary>
-    /// Answers the steps of a leave, checks their order, and checks that its node waits for its answer. A leave begins
-    /// with <c>Validate</c>, which a client may veto (<c>Aborted</c>). At <c>Start</c> the node waits until its clients
-    /// have finished their work. <c>Completed</c> says that the node has left.
+    /// A client that answers the steps of a leave, checks their order, and checks that its node waits for its answer.
+    /// A leave has these steps. At <c>Validate</c> a client may veto the leave, and <c>Aborted</c> then follows. At
+    /// <c>Start</c> the node waits until its clients have finished their work. <c>Completed</c> says that the node has
+    /// left.
     /// </summary>
     private sealed class Watcher : CheckedClient
     {
         private readonly IClientEnvironment _stage;
         private readonly NodeId _node;
+
+        // One watcher in six never answers a step.
         private readonly bool _hangs;
 
         // The last step received, by the name of the leaving node. The name is empty for the client's own node.
@@ -80,7 +83,9 @@ internal sealed class LeaveWorkload(IClientEnvironment stage, Workload workload)
         {
             if (_hangs || _unansweredSteps is not [var leaveStep, ..]) return;
             _unansweredSteps.RemoveAt(0);
+            // The answer ends this client's work, so its node need not wait any longer.
             if (IsAboutOwnNode(leaveStep)) _nodeMustWaitUntil = 0;
+            // One answer in three is a veto. FirstCall is the number of this client's WatchLeave request.
             var veto = RandomSource.Below(3) == 0 ? "it is busy" : "";
             Send(new FinishLeaveStep(FirstCall, leaveStep.Number, veto, leaveStep.Node));
         }
@@ -90,9 +95,12 @@ internal sealed class LeaveWorkload(IClientEnvironment stage, Workload workload)
             if (answer is MembershipTold { Members: [_, ..] } membership) _lacksQuorum = !membership.IsQuorate;
             if (_lacksQuorum) _nodeMustWaitUntil = 0;
             if (answer is not LeaveStepTold leaveStep) return;
+
             var previous = _lastStepByNode.GetValueOrDefault(leaveStep.Node);
             var isRepetition = leaveStep.Number == previous?.Number;
             if (isRepetition) return;
+
+            // The new step replaces any unanswered step of the same node. Only Validate and Start need an answer.
             _lastStepByNode[leaveStep.Node] = leaveStep;
             _unansweredSteps.RemoveAll(each => each.Node == leaveStep.Node);
             if (leaveStep.Step is LeaveStep.Validate or LeaveStep.Start) _unansweredSteps.Add(leaveStep);
@@ -103,6 +111,7 @@ internal sealed class LeaveWorkload(IClientEnvironment stage, Workload workload)
             // The remaining checks concern only the leave of the client's own node. They need to know whether that
             // node has quorum, so the client starts to watch the membership at the first step.
             if (previous is null) Send(new WatchMembership());
+            // No further step may arrive while the node must wait for this client.
             if (_stage.Now < _nodeMustWaitUntil) ReportViolation("has yet to finish its work, and its node has left");
             if (previous is not null && leaveStep.Step == LeaveStep.Start && !_lacksQuorum)
                 _nodeMustWaitUntil = _stage.Now + Timeout.Ticks / 4;
@@ -111,8 +120,8 @@ internal sealed class LeaveWorkload(IClientEnvironment stage, Workload workload)
         private static bool IsAboutOwnNode(LeaveStepTold leaveStep) => leaveStep.Node == "";
 
         /// <summary>
-        /// Returns whether a leave step may follow the previous one. After a completed leave only another member can
-        /// leave again, because it may have rejoined.
+        /// Returns whether a leave step may follow the previous one. A new leave may begin after an aborted one. After
+        /// a completed leave, a new one is possible only for another member, which may have rejoined meanwhile.
         /// </summary>
         private static bool MayFollow(LeaveStep previous, LeaveStepTold next) => (previous, next.Step) switch
         {

@@ -5,7 +5,8 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// Reassembles long messages as a client does, and checks that each is received completely or not at all (invariant
-/// S5). Each part contains the number of its message and its own position in that message.
+/// S5, group-order). A long message is sent in several parts. Each part contains the number of its message and its own
+/// position in that message.
 /// </summary>
 /// <param name="reportViolation">Receives a description of each violation.</param>
 internal sealed class LongMessageChecker(Action<string> reportViolation)

@@ -11,6 +11,7 @@ namespace Ocf.Scenarios;
 /// <param name="reportViolation">Receives a description of each violation.</param>
 internal sealed class MessageOrderChecker(Action<string> reportViolation)
 {
+    // The view in which each message was first received.
     private readonly Dictionary<MessageId, ulong> _views = [];
 
     // Each message's predecessor and successor. A default predecessor means the beginning of the view.
@@ -18,21 +19,23 @@ internal sealed class MessageOrderChecker(Action<string> reportViolation)
     private readonly Dictionary<MessageId, MessageId> _successors = [];
 
     /// <summary>Checks one delivery to a client, and updates that client's <paramref name="last"/> message.</summary>
-    /// <param name="delivered">A whole message.</param>
-    /// <param name="last">The last short message that the client has received, if there is one.</param>
+    /// <param name="delivered">A whole message. A long one has been reassembled from its fragments.</param>
+    /// <param name="last">The last short (unfragmented) message that the client has received, if there is one.</param>
     public void CheckDelivery(MessageTold delivered, ref MessageTold? last)
     {
         MessageId message = (delivered.From, delivered.Number);
         if (!RecordOrCompare(_views, message, delivered.View)) reportViolation("clients hear one message in two views");
         // Skip long messages, because a client that joins in the middle of one does not receive it.
-        if (delivered.IsRest) return;
+        var isLongMessage = delivered.IsRest;
+        if (isLongMessage) return;
         if (last is { } previous)
         {
             var isFirstInView = previous.View != delivered.View;
             MessageId predecessor = isFirstInView ? default : (previous.From, previous.Number);
-            if (!RecordOrCompare(_predecessors, message, predecessor)
-                || (!isFirstInView && !RecordOrCompare(_successors, predecessor, message)))
-                reportViolation("clients hear the messages of a view in two orders, or with a gap");
+            var hasSamePredecessor = RecordOrCompare(_predecessors, message, predecessor);
+            var isSameOrder =
+                hasSamePredecessor && (isFirstInView || RecordOrCompare(_successors, predecessor, message));
+            if (!isSameOrder) reportViolation("clients hear the messages of a view in two orders, or with a gap");
         }
 
         last = delivered;

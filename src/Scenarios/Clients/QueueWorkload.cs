@@ -16,6 +16,7 @@ internal sealed class QueueWorkload(IClientEnvironment stage, Workload workload)
 
     protected override void StartClient(NodeId node, RandomSource random)
     {
+        // One client in five is a producer that keeps putting messages. The others are workers.
         if (random.Below(5) == 0) new RepeatingClient(this, node, random, NextPutRequest).Start(NextPutRequest(random));
         else new Worker(this, node, random).Start(new JoinQueue(PickQueue(random)));
     }
@@ -28,8 +29,11 @@ internal sealed class QueueWorkload(IClientEnvironment stage, Workload workload)
         if (_lastPutRequest is not null && random.Below(5) == 0) return _lastPutRequest;
         _messageCount++;
         var text = $"{Id}/{_messageCount}";
-        // The unique text is also the id (Once) that keeps a repeated request from taking effect twice.
-        _lastPutRequest = new PutInQueue(PickQueue(random), text, (int)random.Below(4), Once: text, Timeout);
+        // The unique text is also the idempotency key (Once), which keeps a repeated request from taking effect twice.
+        const int priorityCount = 4;
+        var queue = PickQueue(random);
+        var priority = (int)random.Below(priorityCount);
+        _lastPutRequest = new PutInQueue(queue, text, priority, Once: text, Timeout);
         return _lastPutRequest;
     }
 
@@ -42,9 +46,12 @@ internal sealed class QueueWorkload(IClientEnvironment stage, Workload workload)
     {
         protected override ClientRequest? NextRequest(ClientAnswer answer)
         {
+            // FirstCall is the number of the worker's JoinQueue request, by which later requests identify the queue.
             if (answer is QueuedMessage message && RandomSource.Below(8) > 0)
                 return new FinishInQueue(FirstCall, message.Token);
             if (answer is not ProgramRefused) return new TakeFromQueue(FirstCall);
+
+            // The node has refused the request, so this worker ends.
             OnEnded();
             return null;
         }

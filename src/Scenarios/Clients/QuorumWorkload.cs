@@ -4,9 +4,9 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// A workload of clients that join process groups with each kind of quorum, and send no messages. Some specify no rules
-/// and some the rules of another group, so separate partitions create the same group with different rules. Members
-/// admit every client that asks to join.
+/// A workload that tests the quorum rules of process groups. Its clients only join groups, and send no messages. Each
+/// group has its normal rules, but a few clients ask for none or for those of another group. Separate partitions can
+/// therefore create the same group with different rules. Members admit every client that asks to join.
 /// </summary>
 internal sealed class QuorumWorkload(IClientEnvironment stage, Workload workload) : ClientWorkload(stage, workload)
 {
@@ -43,10 +43,17 @@ internal sealed class QuorumWorkload(IClientEnvironment stage, Workload workload
         protected override void Receive(ClientAnswer answer)
         {
             if (answer is GroupAsked admissionRequest)
+            {
+                // Admit the client that asks to join. FirstCall is the call by which this member itself joined.
                 Send(new ActInGroup(
                     group, FirstCall, GroupItemKind.Allowed, admissionRequest.Program.Id, Content: default,
                     IsPart: false));
-            else if (answer is SaidInGroup { Outcome: GroupOutcome.OtherRules }) OnEnded();
+            }
+            else if (answer is SaidInGroup { Outcome: GroupOutcome.OtherRules })
+            {
+                // The group has other rules than this client asked for. End the client, so that a new one replaces it.
+                OnEnded();
+            }
         }
     }
 }

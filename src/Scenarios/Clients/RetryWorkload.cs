@@ -27,21 +27,37 @@ internal sealed class RetryWorkload(IClientEnvironment stage, Workload workload)
         // Each change has its own name, which ends in a nine-digit counter.
         _changeCount++;
         var name = string.Create(CultureInfo.InvariantCulture, $"{Id}/{_changeCount:D9}");
-        // Pick one of four changes: an increment, a conditional write, a queued message or an event. Key is where its
-        // effect shows in the replicated state, and Request builds the request for a given session.
-        (string Key, Func<SessionSequence?, ClientRequest> Request) change = random.Below(4) switch
+        var change = PickChange(name, random);
+        var retry = new ChangeRetry(_idleSessions.TryPop(out var idleSession) ? idleSession : null);
+        // OnWake performs the client's first step.
+        new Client(this, random, retry, change.Key, change.Request).OnWake();
+    }
+
+    /// <summary>
+    /// Picks one of four kinds of change. <c>Key</c> is where the change's effect shows in the replicated state, and
+    /// <c>Request</c> builds the request for a given session. The session makes a retry harmless, so the requests carry
+    /// no idempotency key (<c>Once</c>).
+    /// </summary>
+    private (string Key, Func<SessionSequence?, ClientRequest> Request) PickChange(string name, RandomSource random)
+    {
+        switch (random.Below(4))
         {
-            0 => (name, session => new ChangeState(
-                Conditions: [],
-                [new(name, null, Bytes: null, Integer: 1, IsAdded: true)],
-                Once: "",
-                _timeout,
-                session)),
-            1 => (name, session =>
-                new ChangeState([new(name, Revision: 0)], [new(name, "1")], Once: "", _timeout, session)),
-            2 => ($"queues/{name}", session => new PutInQueue(name, "1", Priority: 0, Once: "", _timeout, session)),
-            _ => ($"events/{name}",
-                session => new PublishEvent(
+            case 0: // Add 1 to an integer.
+                return (name, session => new ChangeState(
+                    Conditions: [],
+                    [new(name, null, Bytes: null, Integer: 1, IsAdded: true)],
+                    Once: "",
+                    _timeout,
+                    session));
+            case 1: // Write the value "1", on the condition that the key does not exist yet (revision 0).
+                return (name, session =>
+                    new ChangeState([new(name, Revision: 0)], [new(name, "1")], Once: "", _timeout, session));
+            case 2: // Put the message "1" in a queue.
+                return (
+                    $"queues/{name}",
+                    session => new PutInQueue(name, "1", Priority: 0, Once: "", _timeout, session));
+            default: // Publish the event "1".
+                return ($"events/{name}", session => new PublishEvent(
                     name,
                     "1",
                     Subject: "",
@@ -50,10 +66,8 @@ internal sealed class RetryWorkload(IClientEnvironment stage, Workload workload)
                     Retention: null,
                     Once: "",
                     _timeout,
-                    Session: session)),
-        };
-        var retry = new ChangeRetry(_idleSessions.TryPop(out var idleSession) ? idleSession : null);
-        new Client(this, random, retry, change.Key, change.Request).OnWake();
+                    Session: session));
+        }
     }
 
     /// <summary>
@@ -84,6 +98,7 @@ internal sealed class RetryWorkload(IClientEnvironment stage, Workload workload)
         // The final result of the change; null while the client is still trying.
         private StateResult? _result;
 
+        /// <summary>Performs the next step: opens a session, sends an attempt, or reads the effect.</summary>
         public void OnWake()
         {
             if (!workload.IsActive) return;
@@ -117,7 +132,11 @@ internal sealed class RetryWorkload(IClientEnvironment stage, Workload workload)
         {
             var isAnswerLost = random.Below(8) == 7;
             var changed = isAnswerLost ? null : answer as StateChanged;
+
+            // Report the answer to the checker, which identifies this client by its retry object.
             if (changed is not null) workload.Stage.RecordExchange(node, new ProgramTalked(retry, changed));
+
+            // OnAttempt returns null if the change must be retried. After a definite result, the session is free.
             _result = retry.OnAttempt(changed?.Result);
             if (retry.Idle is { } idleSession) workload._idleSessions.Push(idleSession);
             workload.WakeAfterThinkTime(this, random);
@@ -154,6 +173,7 @@ internal sealed class RetryWorkload(IClientEnvironment stage, Workload workload)
     /// <summary>One request, which ends with its answer or with null.</summary>
     private sealed class Call(Action<ClientAnswer?> callback) : ITimedClient
     {
+        /// <summary>The connection that carries the request; null once the request has ended.</summary>
         public IClientConnection? Link { get; set; }
 
         public void OnAnswer(ClientAnswer answer, bool isLast) => Complete(answer);

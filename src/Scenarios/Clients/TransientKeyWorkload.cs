@@ -59,6 +59,7 @@ internal sealed class TransientKeyWorkload(IClientEnvironment stage, Workload wo
     {
         private bool _hasJustWritten;
 
+        /// <summary>Sends the next request after a write. After the watch has begun, the client only listens.</summary>
         protected override void OnTurn()
         {
             if (_hasJustWritten)
@@ -73,7 +74,7 @@ internal sealed class TransientKeyWorkload(IClientEnvironment stage, Workload wo
         protected override void Receive(ClientAnswer answer)
         {
             _hasJustWritten = answer is StateChanged { Result.Outcome: StateOutcome.Done };
-            // While the watched entry exists, the cluster still has to report its removal.
+            // If the watch reports that the entry exists, the cluster still has to report the entry's removal.
             IsWaiting = answer is StateTold { Entries.Count: > 0 };
             if (!_hasJustWritten && !IsWaiting) OnEnded();
         }

@@ -5,7 +5,7 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// A workload of clients in voting groups, which make proposals under every rule, and vote in time, late, twice or
-/// never. From the third group on, the existing voters decide whether to admit each new one.
+/// never. In groups 2 and higher, the existing voters decide whether to admit each new voter.
 /// </summary>
 internal sealed class VoterWorkload(IClientEnvironment stage, Workload workload) : ClientWorkload(stage, workload)
 {
@@ -14,6 +14,7 @@ internal sealed class VoterWorkload(IClientEnvironment stage, Workload workload)
     protected override void StartClient(NodeId node, RandomSource random)
     {
         var member = new Member(this, node, random);
+        // Each key of the workload stands for one group.
         var group = random.Below(KeyCount);
         // Even and odd groups have different rules, and groups 0 and 1 admit every client without a vote.
         var isEvenGroup = group % 2 == 0;
@@ -41,6 +42,7 @@ internal sealed class VoterWorkload(IClientEnvironment stage, Workload workload)
 
         protected override void OnTurn()
         {
+        // Below(n) draws a number from 0 to n - 1.
             // One ballot or proposal in three also suggests a new state for the group.
             var state = RandomSource.Below(3) == 0 ? $"s{RandomSource.Below(1000)}" : null;
             if (_openVoteRequest is { } voteRequest)
@@ -51,13 +53,16 @@ internal sealed class VoterWorkload(IClientEnvironment stage, Workload workload)
                 bool? defaultVote = RandomSource.Below(8) == 0 ? RandomSource.Below(2) == 0 : null;
                 var ballot = new Ballot(voteRequest.Number, voteRequest.Phase, vote, Message: "", state, defaultVote);
                 // One time in ten the client does not vote, and one time in ten it keeps the request to vote again.
+                // FirstCall is the call that joined the group, and identifies this voter.
                 if (RandomSource.Below(10) > 0) Send(new CastVote(FirstCall, ballot));
                 if (RandomSource.Below(10) > 0) _openVoteRequest = null;
             }
             else if (_voters.Count > 0 && RandomSource.Below(4) == 0)
             {
-                // The rule for approval: 0 needs all voters, 1 a majority, and 2 a fixed weight of votes.
+                // Approval needs all voters, a majority, or a fixed total weight of votes, each with equal chance.
                 var rule = RandomSource.Below(3);
+                var needsMajority = rule == 1;
+                var needsFixedWeight = rule == 2;
                 // One proposal in ten expels a random voter. Zero expels nobody.
                 var expelledVoter =
                     RandomSource.Below(10) == 0 ? _voters[(int)RandomSource.Below(_voters.Count)].Id : 0;
@@ -66,8 +71,8 @@ internal sealed class VoterWorkload(IClientEnvironment stage, Workload workload)
                     Limit: RandomSource.Below(8) == 0 ? null : VoteTimeLimit,
                     State: state,
                     ApprovesByDefault: RandomSource.Below(2) == 0,
-                    NeedsMajority: rule == 1,
-                    Needed: rule == 2 ? 3 : 0,
+                    NeedsMajority: needsMajority,
+                    Needed: needsFixedWeight ? 3 : 0,
                     Quorum: 0,
                     Expel: expelledVoter)));
             }
@@ -75,6 +80,7 @@ internal sealed class VoterWorkload(IClientEnvironment stage, Workload workload)
 
         protected override void Receive(ClientAnswer answer)
         {
+            // IsWaiting means that the cluster owes this client an answer: the list of voters, or a vote's decision.
             if (answer is VotersTold response)
             {
                 _voters = response.Voters;

@@ -1,8 +1,8 @@
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Adds the resource manager's remaining kinds of object to a generated cluster: remote nodes, capacities, policies,
-/// templates, tags, tickets, rules and sets. Each is rare enough that the invariants L1 (converges) and L2
+/// Adds the less common features to a randomly generated cluster file: remote nodes, capacities, policies, templates,
+/// tags, tickets, rules and resource sets. Each is added only rarely, so that the invariants L1 (converges) and L2
 /// (no-needless-fencing) can still judge most resource groups.
 /// </summary>
 internal sealed class AdvancedObjectGenerator
@@ -20,6 +20,10 @@ internal sealed class AdvancedObjectGenerator
     /// <summary>The members, and then the remote nodes.</summary>
     public string[] Nodes { get; }
 
+    /// <summary>
+    /// Returns the cluster file with the generated groups and constraints of <paramref name="dependencies"/>, and with
+    /// the random additions.
+    /// </summary>
     public YamlMapping AddObjects(YamlMapping cluster, DependencyGenerator dependencies)
     {
         var options = new ResourceOptionsGenerator(_random, Nodes.Length);
@@ -30,6 +34,7 @@ internal sealed class AdvancedObjectGenerator
         // colocated with all their instances.
         if (OneIn(3)) resources.Add(options.DrawUniqueClone("u"));
         if (OneIn(4)) resources.Add(options.DrawBundle("b"));
+        // Add a template "t", and two resources that use it.
         if (OneIn(4))
         {
             cluster = cluster.PutItems("templates", [CreateMapping(("id", "t"), ("agent", "ocf:heartbeat:Dummy"))]);
@@ -37,6 +42,7 @@ internal sealed class AdvancedObjectGenerator
                 [CreateMapping(("id", "t1"), ("template", "t")), CreateMapping(("id", "t2"), ("template", "t"))]);
         }
 
+        // The ids of the resources that were added above, after the groups.
         string[] addedIds =
             [.. resources.OfType<YamlMapping>().Skip(groupIds.Length).Select(each => each.TextOf("id"))];
         return AddProperties(cluster)
@@ -54,6 +60,7 @@ internal sealed class AdvancedObjectGenerator
 
     private bool OneIn(int count) => _random.Below(count) == 0;
 
+    /// <summary>Returns the cluster's nodes plus the remote nodes, each with a random CPU capacity.</summary>
     private YamlMapping DrawNodes(YamlMapping cluster)
     {
         var nodes = cluster.Find("nodes") as YamlMapping ?? CreateMapping();
@@ -90,6 +97,10 @@ internal sealed class AdvancedObjectGenerator
         return cluster;
     }
 
+    /// <summary>
+    /// Generates up to three constraints for a resource: a dependency on the ticket "site", a location rule on the node
+    /// attribute "weak" or on the time, and a ban from a node other than the first.
+    /// </summary>
     private IEnumerable<YamlNode> DrawPlacementConstraints(string id)
     {
         if (OneIn(8))
@@ -115,7 +126,8 @@ internal sealed class AdvancedObjectGenerator
             yield return CreateMapping(("colocation", "t with t"), ("score", _random.OneOf("-100", "-INFINITY")));
         foreach (var id in addedIds)
         {
-            // The prerequisite is nothing, the tag named "tag", the last group, or either the first or the last group.
+            // The prerequisite is nothing, the tag named "tag" (the first two groups), the last group, or a choice
+            // between the first group (g1) and the last.
             var prerequisite =
                 _random.OneOf("", "", "tag", groupIds[^1], groupIds.Length > 1 ? $"g1 or {groupIds[^1]}" : "g1");
             if (prerequisite != "") yield return CreateMapping(("order", $"{prerequisite} then {id}"));

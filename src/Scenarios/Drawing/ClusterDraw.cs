@@ -16,7 +16,7 @@ public sealed record ClusterDraw(
     private static readonly ClusterDraw Default = new(LeastNodes: 1, MaxNodes);
 
     /// <summary>
-    /// Whether the swarm features of all parts of Ocf are drawn too, which add workloads and steps to the scenario.
+    /// Whether the workloads and steps that exercise every part of Ocf are generated too, and added to the scenario.
     /// </summary>
     public bool HasEverything { get; init; }
 

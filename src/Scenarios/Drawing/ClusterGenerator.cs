@@ -14,6 +14,9 @@ internal sealed class ClusterGenerator(IChoices choices, ClusterDraw settings)
     private readonly RandomSource _nodeRandom = new(choices, "cluster", "nodes");
     private readonly RandomSource _optionRandom = new(choices, "cluster", "options");
 
+    /// <summary>
+    /// Returns the content of a random cluster file. <paramref name="isPair"/> forces a <c>two-node</c> cluster.
+    /// </summary>
     public YamlMapping Draw(bool isPair = false)
     {
         var count = isPair ? 2 : (int)_nodeRandom.Between(settings.LeastNodes, settings.MostNodes);
@@ -24,10 +27,15 @@ internal sealed class ClusterGenerator(IChoices choices, ClusterDraw settings)
             .AddUnlessEmpty("quorum", DrawQuorum(isTwoNode))
             .AddUnlessEmpty("timing", DrawTiming())
             .AddUnlessEmpty("properties", DrawProperties());
+
+        // With HasAllObjects, the file also gets remote nodes, tickets, rules and so on. The remote nodes join the list
+        // of names, from which the fence devices and resources are generated.
         var objects = settings.HasAllObjects ? new AdvancedObjectGenerator(choices, names) : null;
         if (objects is not null) names = objects.Nodes;
         cluster.Add("fencing", new FencingGenerator(choices, names, isTwoNode).Draw());
         var resources = new ResourceGenerator(choices, names).Draw();
+
+        // Add the resources: with all advanced objects, or alone, or with clones and constraints.
         if (objects is not null)
             return objects.AddObjects(cluster.Mapping, new DependencyGenerator(choices, resources));
         if (!settings.HasDependencies) return cluster.Add("resources", resources).Mapping;
@@ -51,6 +59,7 @@ internal sealed class ClusterGenerator(IChoices choices, ClusterDraw settings)
         {
             var votes = haveEqualVotes ? 1 : _nodeRandom.OneOf(1, 1, 2, 3, 0);
             var drift = _nodeRandom.OneOf("", "", "", "50ppm", "-200ppm");
+            // The default is one vote. The first node gets it too if zero was drawn.
             var hasDefaultVotes = votes == 1 || (i == 0 && votes == 0);
             var number = i * numberStep;
             nodes.Add(names[i], new MappingBuilder()
@@ -63,19 +72,25 @@ internal sealed class ClusterGenerator(IChoices choices, ClusterDraw settings)
         return nodes.Mapping;
     }
 
-    private MappingBuilder DrawQuorum(bool isTwoNode) => new MappingBuilder()
-        .AddFlag("two-node", isTwoNode)
-        .AddFlag("wait-for-all", isTwoNode || _optionRandom.OneOf(false, false, false, true), isTwoNode);
+    private MappingBuilder DrawQuorum(bool isTwoNode)
+    {
+        // The default of wait-for-all is true in a two-node cluster, and false otherwise.
+        var waitsForAll = isTwoNode || _optionRandom.OneOf(false, false, false, true);
+        return new MappingBuilder()
+            .AddFlag("two-node", isTwoNode)
+            .AddFlag("wait-for-all", waitsForAll, isTwoNode);
+    }
 
     private MappingBuilder DrawTiming()
     {
         var token = TimeSpan.FromMilliseconds(_optionRandom.OneOf(1000, 1000, 300, 500, 2000, 5000));
-        // The consensus timeout is drawn in tenths of the token. Each time is written only if it is not its default.
+        var consensusInTenthsOfToken = _optionRandom.OneOf(12, 12, 15, 30);
+        var defaultConsensus = token * 12 / 10;
+        var joinInterval = TimeSpan.FromMilliseconds(_optionRandom.OneOf(50, 50, 10, 250));
         return new MappingBuilder()
             .AddTime("token", token, TimingOptions.Default.Token)
-            .AddTime("consensus", token * _optionRandom.OneOf(12, 12, 15, 30) / 10, token * 12 / 10)
-            .AddTime(
-                "join", TimeSpan.FromMilliseconds(_optionRandom.OneOf(50, 50, 10, 250)), TimingOptions.Default.Join);
+            .AddTime("consensus", token * consensusInTenthsOfToken / 10, defaultConsensus)
+            .AddTime("join", joinInterval, TimingOptions.Default.Join);
     }
 
     private MappingBuilder DrawProperties() => new MappingBuilder()

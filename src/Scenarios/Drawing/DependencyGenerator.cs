@@ -29,7 +29,9 @@ internal sealed class DependencyGenerator
 
     private YamlMapping MaybeClone(YamlMapping resource, string id)
     {
-        if (_random.OneOf(false, true, true)) return resource;
+        // Two out of three resources stay as they are.
+        var staysPlain = _random.OneOf(false, true, true);
+        if (staysPlain) return resource;
         var clone = new MappingBuilder().AddFlag("interleave", _random.CoinFlip())
             .AddFlag("ordered", _random.CoinFlip());
         if (_random.CoinFlip())
@@ -42,6 +44,9 @@ internal sealed class DependencyGenerator
         return resource with { Entries = [.. resource.Entries, entry] };
     }
 
+    /// <summary>
+    /// Adds a colocation, an order, both or neither. Their option is left at its default (empty) half of the time.
+    /// </summary>
     private void AddDependency(string id, string prerequisiteId)
     {
         var dependsOnPromotedRole = _promotableIds.Contains(prerequisiteId) && _random.CoinFlip();

@@ -3,14 +3,17 @@ using Ocf.Configuration;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// A swarm feature: an optional configuration, workload or fault that a testbed slice can add to a generated scenario
-/// (<c>drawn: {everything: true}</c>). Each feature has its own stream of choices, so adding one leaves the others
-/// unchanged for every seed.
+/// An optional configuration, workload or fault that a swarm can add to a scenario that it generates with
+/// <c>drawn: {everything: true}</c>. Each feature draws from its own random stream, so defining a new feature leaves
+/// the choices of the others unchanged for every seed.
 /// </summary>
 /// <param name="OneIn">The feature is added to one in this many of the runs that it fits.</param>
 internal sealed record Feature(string Name, int OneIn, Action<ScenarioDraft> Add)
 {
-    /// <summary>The features that need <c>two-node</c>.</summary>
+    /// <summary>
+    /// The names of the features that need a <c>two-node</c> cluster. A feature that does not work in such a cluster
+    /// lists them in <see cref="Excludes"/>.
+    /// </summary>
     public static IReadOnlyList<string> PairFeatureNames { get; } =
         ["a pair", "a blackout of a pair", "a pair that serves by turns", "a pair without a fencing delay"];
 
@@ -25,12 +28,14 @@ internal sealed record Feature(string Name, int OneIn, Action<ScenarioDraft> Add
     /// </summary>
     public bool IsLate { get; init; }
 
-    /// <summary>For a trait, which is detected and never added: tests whether the finished cluster has it.</summary>
+    /// <summary>
+    /// Tests whether the finished cluster has the trait. Null unless <see cref="CreateTrait"/> created this feature.
+    /// </summary>
     public Func<ClusterConfiguration, bool>? DetectTrait { get; private init; }
 
     /// <summary>
-    /// Creates a feature that only names, for coverage, a trait of the clusters that <see cref="ClusterGenerator"/>
-    /// generates.
+    /// Creates a trait: a feature that is never added, but is only detected in the clusters that
+    /// <see cref="ClusterGenerator"/> generates, so that coverage can count it.
     /// </summary>
     public static Feature CreateTrait(string name, Func<ClusterConfiguration, bool> detect) =>
         new(name, OneIn: 1, _ => { }) { Fits = _ => false, DetectTrait = detect };

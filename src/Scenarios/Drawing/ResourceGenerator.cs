@@ -4,6 +4,7 @@ namespace Ocf.Scenarios;
 /// Generates the resources. The top-level ones are named g1, g2 and so on, and each is a single resource or an ordered
 /// group. Every cluster has g1, so that a scenario's claims and workloads can name it.
 /// </summary>
+/// <remarks><c>OneOf</c> draws one argument at random, so a value that is listed twice is twice as likely.</remarks>
 internal sealed class ResourceGenerator(IChoices choices, string[] nodes)
 {
     private const int MaxResources = 4;
@@ -29,6 +30,7 @@ internal sealed class ResourceGenerator(IChoices choices, string[] nodes)
         return resource
             .AddUnlessEmpty("meta", DrawMetaOptions())
             .AddUnlessEmpty("prefer", DrawScores(nodes))
+            // No resource avoids the first node, so each has a node to run on.
             .AddUnlessEmpty("avoid", DrawScores(nodes[1..]))
             .Mapping;
     }
@@ -44,6 +46,7 @@ internal sealed class ResourceGenerator(IChoices choices, string[] nodes)
     private void AddPrimitive(MappingBuilder resource) => resource
         .Add("agent", "ocf:heartbeat:Dummy")
         .Add("monitor", _random.OneOf("5s", "5s", "1s", "20s"))
+        // One resource in three gets a stop timeout.
         .AddUnless(_random.OneOf(true, true, false), "stop-timeout", "5s");
 
     private MappingBuilder DrawMetaOptions()
@@ -56,8 +59,8 @@ internal sealed class ResourceGenerator(IChoices choices, string[] nodes)
     }
 
     /// <summary>
-    /// Generates location scores for some of these nodes, or none for half of the resources. No resource avoids the
-    /// first node, so each has a place to run.
+    /// Generates location scores. Half of the calls return none. The others score each candidate with a chance of one
+    /// in three.
     /// </summary>
     private MappingBuilder DrawScores(ReadOnlySpan<string> candidates)
     {

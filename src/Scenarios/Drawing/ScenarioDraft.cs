@@ -18,6 +18,7 @@ internal sealed class ScenarioDraft
     // draws of one feature do not shift those of another.
     private readonly RandomSource _random;
 
+    /// <summary>Tries the features in order, and adds a random selection of those that fit the scenario.</summary>
     /// <param name="file">A scenario whose cluster has already been generated.</param>
     public ScenarioDraft(YamlMapping file, IChoices choices, IReadOnlyList<Feature> features)
     {
@@ -30,7 +31,9 @@ internal sealed class ScenarioDraft
         {
             if (!feature.Fits(this) || !_features.TrueForAll(feature.IsCompatibleWith)) continue;
             _random = new RandomSource(choices, "feature", feature.Name);
-            if (_random.Below(feature.OneIn) != 0) continue;
+            // A feature is selected in one of every OneIn runs.
+            var isSelected = _random.Below(feature.OneIn) == 0;
+            if (!isSelected) continue;
             _features.Add(feature);
             feature.Add(this);
         }
@@ -127,7 +130,7 @@ internal sealed class ScenarioDraft
     /// <summary>Sets a key of the scenario, unless the file already sets it.</summary>
     public void SetIfAbsent(string key, string yaml) => File = File.Put(key, File.Find(key) ?? Parse(yaml));
 
-    /// <summary>Sets a key of each <c>chaos</c> that lacks it.</summary>
+    /// <summary>Sets a key in each <c>chaos</c> step (a step that injects random faults) that lacks it.</summary>
     public void SetOnChaosIfAbsent(string key, string yaml) => File = File.PutItems("steps",
     [
         .. File.ItemsOf("steps").Select(each => each is YamlMapping step && step.Find("chaos") is YamlMapping chaos
@@ -179,6 +182,7 @@ internal sealed class ScenarioDraft
 
     private static YamlNode WithoutAddresses(YamlNode item) =>
         item is YamlMapping resource && resource.Find("bundle") is not null
+            // Putting an empty value removes the key.
             ? resource.Put("bundle", "network", "")
             : item;
 }

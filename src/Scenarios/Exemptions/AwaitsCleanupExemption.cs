@@ -27,16 +27,19 @@ internal static class AwaitsCleanupExemption
     /// </summary>
     public static bool Covers(RecoveryContext recovery, ResourceGroup group) =>
         !recovery.FindNodesWithFailure(group.Members, OnFail.Stop).IsEmpty
-        || (group.MultipleActive != MultipleActivePolicy.StopStart
-            && group.Members.Any(each => recovery.Truth.Resource(each.Index).MostCopies > each.MaxActive));
+        || (group.MultipleActive != MultipleActivePolicy.StopStart && HasRunOnTooManyNodes(recovery, group));
 
     /// <summary>The nodes that a failure has put in standby.</summary>
     public static NodeSet FindExemptNodes(RecoveryContext recovery) =>
         recovery.FindNodesWithFailure(recovery.Truth.Cluster.Resources, OnFail.Standby);
 
+    private static bool HasRunOnTooManyNodes(RecoveryContext recovery, ResourceGroup group) =>
+        group.Members.Any(each => recovery.Truth.Resource(each.Index).MostCopies > each.MaxActive);
+
     /// <summary>
-    /// Returns whether a non-promotable clone with several instances is blocked on some node. The node's watchdog has
-    /// reset it, and the clone's stop has failed there again. That second failure causes no second reset.
+    /// Returns whether a non-promotable clone with several instances is blocked after a watchdog reset. For example,
+    /// the clone's stop fails on n1, so n1's watchdog resets it. After the reboot, the stop fails on n1 again. That
+    /// second failure causes no second reset, so the clone stays blocked until an operator cleans it up.
     /// </summary>
     private static bool IsBlockedAfterReset(RecoveryContext recovery, Resource resource)
     {
@@ -45,7 +48,8 @@ internal static class AwaitsCleanupExemption
         if (!isPlainClone || recovery.Truth is not IExactTruth truth) return false;
         var stuckAfterReset = recovery.FindNodesWithFailedStop([resource]).Where(node =>
         {
-            var mayHaveBeenReset = truth.Cluster.FindWatchdog(node) is not null && truth.LifeOf(node) > 1;
+            var hasRestarted = truth.LifeOf(node) > 1;
+            var mayHaveBeenReset = truth.Cluster.FindWatchdog(node) is not null && hasRestarted;
             return mayHaveBeenReset && !truth.ActiveOn(resource.Index).Contains(node);
         });
         return !stuckAfterReset.IsEmpty;

@@ -4,6 +4,10 @@ using Ocf.Nodes;
 namespace Ocf.Scenarios;
 
 /// <summary>Exempts violations that protocol level 2 has no means to prevent.</summary>
+/// <remarks>
+/// Each method tests for one of the three gaps that the definition lists. Every <c>FeatureLevel</c> named below is
+/// level 3. <c>truth.Exempts</c> comes last in each condition, because it counts the exemption as used.
+/// </remarks>
 internal static class BeforeLevel3Exemption
 {
     public static Exemption Definition { get; } = new(
@@ -13,15 +17,17 @@ internal static class BeforeLevel3Exemption
         + "recovery may raise the protocol level beyond what a lost node supports.");
 
     /// <summary>
-    /// Excuses, for invariant S3b, that a process group gives a second primary the same number, after a node of the
-    /// previous primary got a new disk. A primary is the set of nodes with which the group has quorum.
+    /// Excuses, for invariant S3b (group-quorum), that two primaries of a process group got the same number. A
+    /// "primary" is a numbered set of nodes with which the group has quorum. Below level 3, a node of the previous
+    /// primary forgets that number when its disk is replaced.
     /// </summary>
     public static bool ExcusesReusedNumber(IServiceTruth truth, NodeId node, NodeSet previousPrimary) =>
         truth.ViewOf(node)?.Level < FeatureLevel.PrimaryGuards && previousPrimary.Overlaps(truth.ReplacedDisks)
         && truth.Exempts(Definition);
 
     /// <summary>
-    /// Excuses, for invariant S4 (view-agreement), a view whose protocol level an absent node does not support.
+    /// Excuses, for invariant S4 (view-agreement), a view whose protocol level an absent node does not support. That
+    /// happens when a recovery raises the cluster to level 3 while a lost node still speaks level 2.
     /// </summary>
     public static bool ExcusesUnsupportedLevel(ITruth truth, View view) =>
         truth.Exemptions.Quorums.WasRecovered && view.Level == FeatureLevel.Generations && truth.Exempts(Definition);

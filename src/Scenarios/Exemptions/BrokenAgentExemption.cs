@@ -11,7 +11,8 @@ internal static class BrokenAgentExemption
 
     /// <summary>
     /// For the invariants L1 (converges) and L11 (served-during-faults): returns whether an agent of the group is
-    /// faulty. The lab knows only that something keeps the resource from running.
+    /// faulty. Only the simulator (<c>IExactTruth</c>) knows that exactly. In the lab, an agent counts as faulty unless
+    /// <c>MayRun</c> confirms that nothing keeps the resource from running; null there means unknown.
     /// </summary>
     public static bool Covers(RecoveryContext recovery, ResourceGroup group) => group.Members.Any(each =>
         recovery.Truth is IExactTruth exact
@@ -22,8 +23,9 @@ internal static class BrokenAgentExemption
     public static bool Covers(IExactTruth truth, int resource) => truth.IsAgentBroken(resource);
 
     /// <summary>
-    /// Excuses, for invariant L8 (no-false-ok), an outage whose agent was still faulty when the outage should have been
-    /// noticed.
+    /// Excuses, for invariant L8 (no-false-ok), an outage that the cluster has not reported because the agent was
+    /// faulty until recently. <paramref name="brokenAt"/> is the last time at which the agent was faulty. The cluster
+    /// must have noticed only what happened before <paramref name="noticeCutoff"/>.
     /// </summary>
     public static bool ExcusesHealth(ITruth truth, long? brokenAt, long noticeCutoff) =>
         brokenAt > noticeCutoff && truth.Exempts(Definition);

@@ -5,6 +5,12 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Scenarios;
 
 /// <summary>Exempts cases in which the run does not show whether an operator's command is in force.</summary>
+/// <remarks>
+/// For example, an operator puts n1 in standby and then ends the standby, but the second command may have been lost.
+/// A checker can then demand neither that resources stop on n1, nor that they start there.
+/// The <c>Find…</c> and <c>Covers</c> methods only test whether the exemption applies. The <c>Excuses…</c> methods also
+/// grant it, by calling <c>truth.Exempts</c>. That call comes last, because each grant is counted.
+/// </remarks>
 internal static class CommandInDoubtExemption
 {
     public static Exemption Definition { get; } = new(
@@ -22,26 +28,26 @@ internal static class CommandInDoubtExemption
     /// <summary>Returns the nodes on which no stop is required, because a standby may or may not be in force.</summary>
     public static NodeSet FindExemptNodes(ITruth truth, NodeSet nodes) => nodes.Where(truth.MayBeStandby);
 
-    /// <summary>Returns whether the group may be disabled.</summary>
+    /// <summary>Returns whether the group need not run, because the configuration or a command disables it.</summary>
     public static bool Covers(ITruth truth, ResourceGroup group) => !truth.IsWanted(group.Index);
 
     /// <summary>
-    /// For invariant L10 (true-conditions): returns whether the answer concerns a standby that may or may not be in
-    /// force.
+    /// For invariant L10 (true-conditions): returns whether a node's status answer is about a standby that may or may
+    /// not be in force.
     /// </summary>
     public static bool Covers(ITruth truth, StatusAnswer answer) =>
         answer is { Fact: "standby", Node: { } node } && truth.MayBeStandby(node);
 
     /// <summary>
-    /// Excuses, for invariant S15 (no-forbidden-start), a start against a prohibition that a later command may have
-    /// replaced.
+    /// For invariant S15 (no-forbidden-start): excuses a start that violates a prohibition, such as a ban, if a later
+    /// command may have replaced that prohibition.
     /// </summary>
     public static bool ExcusesStart(ITruth truth, Prohibition prohibition) =>
         prohibition.MayBeReplaced && truth.Exempts(Definition);
 
     /// <summary>
-    /// Excuses, for invariant L1 (converges), not issuing an enable or disable for a resource that is being removed. An
-    /// enable would start something that no node can stop any more.
+    /// For invariant L1 (converges): excuses the simulated operator for skipping an enable or disable of a resource
+    /// that is being removed. An enable would start a resource that no node could stop after the removal.
     /// </summary>
     public static bool ExcusesOmission(ITruth truth, OperatorAction action, bool isBeingRemoved) =>
         action is OperatorAction.Enable or OperatorAction.Disable && isBeingRemoved && truth.Exempts(Definition, "L1");

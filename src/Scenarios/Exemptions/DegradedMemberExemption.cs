@@ -16,8 +16,16 @@ internal static class DegradedMemberExemption
         + "would have let the peer win.");
 
     /// <summary>Excuses the fencing of a target that had no fault, if too few other nodes were running.</summary>
-    public static bool ExcusesFencingAfterMinority(IExactTruth truth, NodeId target, long decidedAt) =>
-        !truth.HadLastedLongEnough(truth.WellSince(target), decidedAt) && truth.Exempts(Definition);
+    /// <param name="truth">The ground truth of the run.</param>
+    /// <param name="target">The fenced node. The caller has already checked that it had no fault.</param>
+    /// <param name="decidedAt">When the fencing was decided, in ticks.</param>
+    public static bool ExcusesFencingAfterMinority(IExactTruth truth, NodeId target, long decidedAt)
+    {
+        // WellSince is the time since which the target has been healthy and connected to a majority of the nodes.
+        // "Long enough" means that no decision from before that time could still have been in progress.
+        var hadReachedMajorityLongEnough = truth.HadLastedLongEnough(truth.WellSince(target), decidedAt);
+        return !hadReachedMajorityLongEnough && truth.Exempts(Definition);
+    }
 
     /// <summary>
     /// Excuses the fencing of a healthy node that is outside the view, if a member was degraded while the view formed.
@@ -31,16 +39,20 @@ internal static class DegradedMemberExemption
         var degraded = (viewNodes + request.By).Where(member => !WasHealthyThroughout(member));
         return !viewNodes.Contains(request.Target) && !degraded.IsEmpty && truth.Exempts(Definition);
 
-        // SoundSince is null while the member has a fault, which makes the comparison false.
+        // SoundSince is the time since which the member has been healthy. It is null while the member has a fault,
+        // which makes the comparison false.
         bool WasHealthyThroughout(NodeId member) => truth.SoundSince(member) < earliestFormationTime;
     }
 
     /// <summary>
-    /// Returns whether a recently broken link explains a loss of quorum. Either end may lose its quorum, and the faster
-    /// end may learn so only after the link has healed
-    /// (scenario <c>the-end-of-a-healed-link-may-still-lose-its-quorum</c>).
+    /// Returns whether a link broke so recently that it may explain a node's loss of quorum. The node at either end may
+    /// lose its quorum, and may learn so only after the link has healed
+    /// (scenario <c>the-end-of-a-healed-link-may-still-lose-its-quorum</c>). So the link counts until no decision that
+    /// was made while it was broken can still be in progress.
     /// </summary>
-    /// <param name="cutAt">When the node was last at one end of a broken link whose other end was not healthy.</param>
+    /// <param name="cutAt">
+    /// When the node last had a broken link to a node that was not healthy; null if it never had one.
+    /// </param>
     public static bool CoversLostQuorum(ITruth truth, long? cutAt) =>
         cutAt is not null && !truth.HasLastedLongEnough(cutAt);
 }

@@ -16,13 +16,19 @@ internal static class DivergedHistoriesExemption
     /// </summary>
     public static bool BlocksRecovery(ITruth truth)
     {
-        if (truth is not IServiceTruth exact) return false;
+        if (truth is not IServiceTruth serviceTruth) return false;
+
+        // Histories can diverge in two ways. An operator has recovered the cluster or restored a node. Or a node's disk
+        // was replaced, and the replicated data is damaged, for example because a commit was lost.
         var mayHaveDiverged =
             truth.Exemptions.Quorums.WasRecovered
-                || (truth.Exemptions.ReplicaLag.IsDamaged && !exact.ReplacedDisks.IsEmpty);
-        return mayHaveDiverged && exact.NeedsOperatorToChooseHistory;
+                || (truth.Exemptions.ReplicaLag.IsDamaged && !serviceTruth.ReplacedDisks.IsEmpty);
+        return mayHaveDiverged && serviceTruth.NeedsOperatorToChooseHistory;
     }
 
-    /// <summary>Excuses a core (the healthy nodes that should form the cluster) that has not formed one view.</summary>
+    /// <summary>
+    /// Returns whether the healthy nodes are excused for not having formed one view, because they wait for the
+    /// operator's choice. If so, the use of the exemption is counted.
+    /// </summary>
     public static bool ExcusesAbsence(ITruth truth) => BlocksRecovery(truth) && truth.Exempts(Definition);
 }

@@ -8,8 +8,8 @@ namespace Ocf.Scenarios;
 /// </summary>
 /// <remarks>
 /// A view's newcomers are the members whose store was empty or rolled back. A newcomer's vote counts only once its
-/// store has caught up. <c>ExpectedWinners</c> predicts which nodes get quorum under zones or under a quorum rule such
-/// as a witness. It is null if the cluster has neither.
+/// store has caught up. For example, in a cluster of three nodes, n1 is down and n2 has a new disk. The core is then n2
+/// and n3, which is a majority. But only the vote of n3 counts, so the core rightly has no quorum.
 /// </remarks>
 internal static class EmptyDisksExemption
 {
@@ -21,22 +21,24 @@ internal static class EmptyDisksExemption
 
     /// <summary>Excuses a core that has formed one view but has no quorum.</summary>
     public static bool Excuses(ITruth truth, NodeSet core) =>
-        (LacksQuorumFromNodesWithData(truth, core, core) || NeedsFirstJoin(truth, core)) && truth.Exempts(Definition);
+        (LacksQuorumFromNodesWithData(truth, core, joined: core) || NeedsFirstJoin(truth, core))
+        && truth.Exempts(Definition);
 
-    /// <summary>Excuses a core that has not formed one view.</summary>
+    /// <summary>Excuses a core that has not formed one view, because some of its nodes wait outside the view.</summary>
     public static bool ExcusesAbsence(ITruth truth, NodeSet core, NodeSet degraded) =>
         MayWaitForDegradedMember(truth, core, degraded) && truth.Exempts(Definition);
 
     /// <summary>
     /// Returns whether the core lacks quorum when only the nodes that are in <paramref name="joined"/> and have kept
-    /// their disks are counted. A node that has lost its disk has forgotten its promises. Its vote does not count until
-    /// a majority of the other nodes has told it of them.
+    /// their disks are counted. A node that has lost its disk has forgotten what it agreed to. Its vote does not count
+    /// until it has learnt that again from a majority of the other nodes.
     /// </summary>
     private static bool LacksQuorumFromNodesWithData(ITruth truth, NodeSet core, NodeSet joined)
     {
         var nodesWithData = NodeSet.Empty;
         foreach (var node in core)
         {
+            // If any node of the core has quorum, there is nothing to excuse.
             if (truth.Quorate(node)) return false;
             // Disk number zero is the disk with which the node began the run.
             if (truth.ViewOf(node) is not { } view || truth.DiskOf(node, view.IncarnationOf(node)) != 0) continue;
@@ -45,19 +47,24 @@ internal static class EmptyDisksExemption
         }
 
         nodesWithData &= joined;
+        // ExpectedWinners predicts which nodes get quorum under zones, or under a quorum rule such as a witness. It is
+        // null if the cluster has neither.
         var expectedWinners = truth.Exemptions.Quorums.ExpectedWinners;
         if (nodesWithData == core) return false;
 
         // The nodes with data are enough if they are a majority by every cluster file that may be in force.
         var files = expectedWinners?.Files ?? [truth.Cluster];
         if (files.All(file => VoteMajority.IsHeldBy(nodesWithData, file))) return false;
+
+        // Without a majority, a quorum rule may still demand quorum for the nodes whose disks are well established.
         var winsByQuorumRule = expectedWinners?.MustGetQuorum(expectedWinners.GetNodesWithSettledDisks(core)) == true;
         return !winsByQuorumRule;
     }
 
     /// <summary>
-    /// Returns whether nodes without a vote may be waiting outside the view, because quorum needs a member whose disk
-    /// is degraded (scenario <c>a-first-start-beside-a-stalled-disk-keeps-quorum</c>).
+    /// Returns whether the rest of the core may rightly be waiting outside the quorate view. That is so if the view has
+    /// quorum only thanks to a degraded member, and none of the waiting nodes has a vote that could replace that
+    /// member's (scenario <c>a-first-start-beside-a-stalled-disk-keeps-quorum</c>).
     /// </summary>
     private static bool MayWaitForDegradedMember(ITruth truth, NodeSet core, NodeSet degraded)
     {
@@ -65,6 +72,8 @@ internal static class EmptyDisksExemption
         var joined = truth.Exemptions.Quorums.HadQuorum;
         if (truth is not IServiceTruth exact || degraded.Where(exact.IsDegraded).IsEmpty || quorateNodes.IsEmpty)
             return false;
+
+        // The view consists of the core's quorate nodes and the degraded nodes, and the former alone are no majority.
         var needsDegradedMembers = truth.ViewOf(quorateNodes.Lowest)?.Nodes == (quorateNodes | degraded)
             && !VoteMajority.IsHeldBy(quorateNodes, truth.Cluster);
         var nodesOutsideView = core - quorateNodes;
@@ -73,22 +82,24 @@ internal static class EmptyDisksExemption
     }
 
     /// <summary>
-    /// Returns whether the core needs the vote of a node that has not finished its first join. It does not if all its
-    /// nodes are new, because they found the cluster, or if all nodes are present, because every vote then counts.
+    /// Returns whether the core needs the vote of a node that has not finished its first join.
     /// </summary>
     private static bool NeedsFirstJoin(ITruth truth, NodeSet core)
     {
         var joined = core.Where(node => HasBegunToJoin(truth, node));
-        // A joining node gains evidence of the cluster with the first log entries, but its vote only with the last.
+        // A node has begun to join once it has its first log entries, but it votes only when it has caught up.
         var voting = joined - core.Where(node => IsNewcomerCatchingUp(truth, node));
+        // If no node has begun to join, all are new, and together they create the cluster.
         if (joined.IsEmpty || voting == core) return false;
+
+        // If all nodes of the cluster are present, every vote counts.
         var areAllNodesPresent = core == truth.Cluster.MemberNodes - truth.RemovedNodes;
         return !areAllNodesPresent && LacksQuorumFromNodesWithData(truth, core, voting);
     }
 
     /// <summary>
     /// Returns whether the node knows that the cluster exists, from its store or from evidence outside its data
-    /// directory. In the lab, and at protocol levels without such evidence, it counts once it has had quorum.
+    /// directory. In the lab, and at protocol levels without such evidence, it returns whether the node has had quorum.
     /// </summary>
     private static bool HasBegunToJoin(ITruth truth, NodeId node) =>
         truth.ViewOf(node) is { Level: >= FeatureLevel.Identity } view && truth is IServiceTruth exact

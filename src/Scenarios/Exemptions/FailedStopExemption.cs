@@ -5,8 +5,8 @@ namespace Ocf.Scenarios;
 
 /// <summary>Exempts the consequences of a failed stop on a node that is not fenced for it.</summary>
 /// <remarks>
-/// Resources are "tied" if a chain of colocations and orders joins them. The core is the set of healthy nodes that
-/// should form the cluster.
+/// A failed stop normally gets the node fenced. If it is not fenced, the resource may still run there, so the cluster
+/// cannot recover it. The same goes for the resources "tied" to it by a chain of colocations and orders.
 /// </remarks>
 internal static class FailedStopExemption
 {
@@ -23,13 +23,15 @@ internal static class FailedStopExemption
         recovery.FindNodesWithFailedStop(tiedResources).Overlaps(FindExemptNodes(recovery));
 
     /// <summary>
-    /// Returns the nodes with a failed stop that may stay unfenced. Such a member is fenced only if the members without
-    /// a failed stop are a majority, and it is not under maintenance.
+    /// Returns the nodes with a failed stop that may stay unfenced. That is all of them if fencing is disabled, or if
+    /// the healthy nodes without a failed stop are no majority. Otherwise it is the nodes that are under maintenance,
+    /// or where the resource's <c>on-fail</c> policy does not ask for fencing.
     /// </summary>
     public static NodeSet FindExemptNodes(RecoveryContext recovery)
     {
         var truth = recovery.Truth;
         var failedStopNodes = recovery.FindNodesWithFailedStop(truth.Cluster.Resources);
+        // The core is the set of healthy nodes that should form the cluster.
         var canFence =
             truth.Cluster.Properties.FencingEnabled
                 && new WorkingCoreFinder(truth).HasMajority(recovery.Core - failedStopNodes);
@@ -46,13 +48,14 @@ internal static class FailedStopExemption
     public static bool Covers(ITruth site, Resource resource, NodeId node) => site.MayBeStuck(resource.Index, node);
 
     /// <summary>
-    /// Excuses, for invariant L7 (site-fails-over), a vacant ticket while a member of the site may still run the
-    /// resources of a revoked lease.
+    /// For invariant L7 (site-fails-over): returns whether no site need hold a revoked ticket yet. That is so while a
+    /// quorate node of <paramref name="site"/> may still run a resource whose stop has failed.
     /// </summary>
     public static bool ExcusesRevokedLease(ITruth truth, ITruth site)
     {
         var quorateWithFailedStop = (site.Cluster.AllNodes - site.RemovedNodes)
             .Where(node => site.Quorate(node) && site.Cluster.Resources.Any(each => Covers(site, each, node)));
+        // Exempts records the use of the exemption, so it is called last.
         return !quorateWithFailedStop.IsEmpty && truth.Exempts(Definition);
     }
 }

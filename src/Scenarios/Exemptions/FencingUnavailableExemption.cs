@@ -5,8 +5,9 @@ namespace Ocf.Scenarios;
 
 /// <summary>Exempts a recovery that waits for a fencing or unfencing that cannot succeed.</summary>
 /// <remarks>
-/// The core is the set of healthy nodes that should form the cluster. Only the simulator provides an
-/// <see cref="IServiceTruth"/>, which knows the fault of each request. The lab knows only whether a device is healthy.
+/// The "core" is the set of healthy nodes that should form the cluster. Only the simulator provides an
+/// <see cref="IServiceTruth"/>, which knows for each fencing request whether it would fail. The lab knows only whether
+/// a device is healthy as a whole.
 /// </remarks>
 internal static class FencingUnavailableExemption
 {
@@ -33,7 +34,7 @@ internal static class FencingUnavailableExemption
     }
 
     /// <summary>
-    /// Excuses, for invariant L3 (operators-answered), a vacant election that waits for a lost node to be fenced.
+    /// For invariant L3 (operators-answered): excuses an election without a leader while a lost node is not yet fenced.
     /// </summary>
     public static bool ExcusesVacancy(IExactTruth truth, NodeId clientNode, NodeSet members)
     {
@@ -51,8 +52,8 @@ internal static class FencingUnavailableExemption
     }
 
     /// <summary>
-    /// Excuses, for invariant L7 (site-fails-over), a vacant ticket while a lost node of the site may still run the
-    /// resources of a revoked lease.
+    /// For invariant L7 (site-fails-over): excuses a ticket that no site holds, while a lost node of the site whose
+    /// lease was revoked may still run the ticket's resources.
     /// </summary>
     public static bool ExcusesRevokedLease(ITruth truth, IServiceTruth site)
     {
@@ -67,7 +68,8 @@ internal static class FencingUnavailableExemption
         if (targets.IsEmpty) return false;
         if (truth is not IServiceTruth exact) return !truth.IsDeviceHealthy(device.Index);
         var members = core - truth.RemoteNodes;
-        // A heuristic is a test that must pass before fencing. It fails on every member if all are unplugged.
+        // A heuristic is a test that a member must pass before it may fence. A member that is unplugged from the
+        // network fails the test, so nobody can fence if all members are unplugged.
         if (device.IsHeuristic && exact.Unplugged.Contains(members)) return true;
         return !targets.Where(HasFailingRequester).IsEmpty;
 
@@ -86,6 +88,7 @@ internal static class FencingUnavailableExemption
     private static bool CannotUnfence(ITruth truth, NodeSet core, FencingDevice device)
     {
         if (truth is not IServiceTruth exact) return !truth.IsDeviceHealthy(device.Index);
+        // A node requests its own unfencing, so it is both the requester and the target below.
         var awaitingUnfencing = (core & device.Targets) - exact.NodesKnownUnfenced.Where(truth.HasStorage);
         return !awaitingUnfencing.Where(node => exact.FailsRequest(device.Index, node, node)).IsEmpty;
     }

@@ -14,7 +14,9 @@ internal static class FoundedAnewExemption
         + "again.");
 
     /// <summary>
-    /// This exemption as an entry of <see cref="UndetectableFaults.All"/>, triggered by a change of disk.
+    /// This exemption as an entry of <see cref="UndetectableFaults.All"/>. It applies to a scenario that replaces a
+    /// disk, if the cluster was then founded again. It excuses the invariants that depend on the replicated state, and
+    /// also L1 (converges) and L2 (no-needless-fencing).
     /// </summary>
     public static Excuse AfterNewDisks => new(
         Definition.Reason,
@@ -25,13 +27,16 @@ internal static class FoundedAnewExemption
         AppliesWhen = truth => truth.Exemptions.Quorums.WasFoundedAgain,
     };
 
+    /// <summary>Whether the cluster was founded again in this run, and this exemption may be applied.</summary>
     public static bool Excuses(ITruth truth) => truth.Exemptions.Quorums.WasFoundedAgain && truth.Exempts(Definition);
 
     /// <summary>
-    /// Excuses, for invariant S4 (view-agreement), a protocol level that an absent node does not support. Founders with
-    /// empty disks begin at their newest level, and learn of an older node only when a node with data joins them
-    /// (a-majority-on-new-disks-founds-a-cluster-at-its-own-level).
+    /// Excuses, for invariant S4 (view-agreement), a view whose protocol level is too new for the node
+    /// <paramref name="absent"/>, which is outside the view. Founders with empty disks begin at their newest level,
+    /// because they learn of an older node only when a node with data joins them (scenario
+    /// <c>a-majority-on-new-disks-founds-a-cluster-at-its-own-level</c>).
     /// </summary>
+    /// <remarks><paramref name="founding"/> has the protocol level and the founders of the last founding.</remarks>
     public static bool ExcusesUnsupportedLevel(
         ITruth truth, View view, NodeId absent, (int Level, NodeSet By) founding) =>
         view.Level == founding.Level && !founding.By.Contains(absent) && Excuses(truth);

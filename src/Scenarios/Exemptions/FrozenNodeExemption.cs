@@ -14,17 +14,18 @@ internal static class FrozenNodeExemption
         + "off. Covers its clients' locks until one lease later, and the resources of a ticket for `acquire-after`.");
 
     /// <summary>
-    /// Excuses, for invariant S7 (lock-exclusion), a late holder. The caller must have checked
-    /// <see cref="HolderExemptions.IsFrozenNode"/> for its node.
+    /// For invariant S7 (lock-exclusion): excuses a client that still holds a lock after its node's lease has expired.
+    /// The caller must have checked <see cref="HolderExemptions.IsFrozenNode"/> for that node.
     /// </summary>
     public static bool ExcusesLateHolder(ITruth truth) => truth.Exempts(Definition, "S7");
 
     /// <summary>
-    /// For invariant S16 (one-site): returns whether the daemon was unresponsive at some point in the period in which
-    /// it had to stop the resources.
+    /// For invariant S16 (one-site): returns whether the daemon was unresponsive at some point since
+    /// <paramref name="stopDueSince"/>, the time from which it had to stop the ticket's resources.
     /// </summary>
     public static bool Covers(ITicketTruth tickets, NodeId node, long stopDueSince)
     {
+        // ResponsiveSince is null while the daemon is unresponsive, which makes the comparison false.
         var wasResponsiveThroughout = tickets.ResponsiveSince(node) < stopDueSince;
         return !wasResponsiveThroughout;
     }

@@ -10,11 +10,16 @@ internal static class InheritedRuleExemption
         "A process group whose members name no quorum rule may lack quorum under the rule of a member that has left. "
         + "The members must still agree on whether they have quorum.");
 
-    /// <summary>Excuses a group without quorum, unless its rule is dynamic voting (<c>LastView</c>).</summary>
+    /// <summary>Excuses a process group that lacks quorum, unless its rule is dynamic voting.</summary>
     /// <param name="truth">The ground truth of the run.</param>
     /// <param name="ruleInDoubt">
-    /// The group's rule, if its members received "no quorum" where either answer could be right; otherwise null.
+    /// The group's quorum rule, if the members were told that they have no quorum, and the checker cannot tell whether
+    /// that is right. Null in any other case, in which there is nothing to excuse.
     /// </param>
-    public static bool Excuses(ITruth truth, GroupQuorumRule? ruleInDoubt) =>
-        ruleInDoubt is not (null or GroupQuorumRule.LastView) && truth.Exempts(Definition);
+    public static bool Excuses(ITruth truth, GroupQuorumRule? ruleInDoubt)
+    {
+        if (ruleInDoubt is null) return false;
+        var isDynamicVoting = ruleInDoubt == GroupQuorumRule.LastView;
+        return !isDynamicVoting && truth.Exempts(Definition);
+    }
 }

@@ -9,14 +9,15 @@ namespace Ocf.Scenarios;
 /// Exempts a broken constraint if the cluster is not allowed, or not able, to stop the constraint's other resource.
 /// </summary>
 /// <remarks>
-/// A ticket constraint with <c>loss-policy: freeze</c> leaves its resource as it is while the ticket is missing. Groups
-/// are "tied" if a chain of colocations and orders joins them.
+/// The other resource is "left alone" if it is unmanaged, in maintenance mode, frozen, or has failed. It is frozen
+/// while a ticket is missing on which it depends with <c>loss-policy: freeze</c>.
 /// </remarks>
 internal sealed class LeftAloneExemption(IServiceTruth truth)
 {
     // By ticket: when a running member may last have lacked it.
     private readonly Dictionary<string, long> _ticketMissedAt = [];
 
+    // The text's last sentence refers to the exception for failures, which Excuses explains.
     public static Exemption Definition { get; } = new(
         "left-alone",
         "The other resource of a constraint is unmanaged, under maintenance, blocked, or frozen by a ticket that is "
@@ -24,7 +25,8 @@ internal sealed class LeftAloneExemption(IServiceTruth truth)
         + "another node.");
 
     /// <summary>
-    /// Excuses, for invariant L1 (converges), the placement of a group that is tied to an unmanaged one.
+    /// Excuses, for invariant L1 (converges), the placement of a group that may be unmanaged on some node, or that a
+    /// chain of colocations and orders joins to such a group.
     /// </summary>
     public static bool ExcusesPlacement(IServiceTruth truth, ResourceGroup group) =>
         RelatedGroups.Find(group, truth.Cluster)
@@ -42,13 +44,15 @@ internal sealed class LeftAloneExemption(IServiceTruth truth)
     {
         var cluster = truth.Cluster;
         var group = cluster.Groups[cluster.FindGroupWith(cluster.Resources[other.Resource].Id)];
-        // A member of a group cannot stop before a later one whose stop has failed.
+        // The other resource also counts as failed if a later member of its group may have failed to stop, because the
+        // members of a group stop in reverse order.
         var hasFailed = truth.Resource(other.Resource).HasFailedIn(node, truth.LifeOf(node))
             || group.Members.Any(each => each.Index > other.Resource && truth.MayBeStuck(each.Index, node));
         var isStopOrDemotion = startedAction.Action is AgentAction.Stop or AgentAction.Demote;
+
         // A failure of the other resource is usually an excuse. The exception: the other resource is unpromoted, and
-        // the action stops or demotes its prerequisite on the same node. Even then it is an excuse if the cluster has
-        // arbitrated tickets, because the end of a ticket's lease may have forced the action.
+        // the action stops or demotes its prerequisite on the same node. Even then the failure is an excuse if the
+        // cluster has arbitrated tickets, because the end of a ticket's lease may have forced the action.
         var removesLocalPrerequisite = isStopOrDemotion && node == startedAction.Node && !other.IsPromoted;
         var doesFailureExcuse = !removesLocalPrerequisite || cluster.ArbitratedTickets.Count > 0;
         var isLeftAlone =
@@ -57,7 +61,7 @@ internal sealed class LeftAloneExemption(IServiceTruth truth)
         return isLeftAlone && truth.Exempts(Definition);
     }
 
-    /// <summary>Notes each freezing ticket that some running member may lack now.</summary>
+    /// <summary>Notes each ticket with <c>loss-policy: freeze</c> that some running member may lack now.</summary>
     public void RecordMissingTickets()
     {
         foreach (var ticket in truth.Cluster.Tickets.Where(each => each.LossPolicy == "freeze"))
@@ -70,7 +74,10 @@ internal sealed class LeftAloneExemption(IServiceTruth truth)
         }
     }
 
-    /// <summary>Whether a ticket with <c>loss-policy: freeze</c> is missing, or was so for a recent plan.</summary>
+    /// <summary>
+    /// Whether the group depends on a ticket with <c>loss-policy: freeze</c> that may have been missing at some time
+    /// since the cluster last settled.
+    /// </summary>
     private bool IsFrozenByTicket(ResourceGroup group) => truth.Cluster.Tickets.Any(each =>
         each.LossPolicy == "freeze" && group.Has(each.Resource)
         && _ticketMissedAt.TryGetValue(each.Ticket, out var missedAt) && truth.Exemptions.Settling.IsRecent(missedAt));

@@ -5,8 +5,17 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// Exempts the fencing of either end of a lossy link, if sampled packet loss cannot show which end is at fault.
 /// </summary>
+/// <remarks>
+/// Suppose that the link between n1 and n2 is broken, and that n2 also loses a few packets on its other links. The
+/// nodes' samples may miss that small loss, so they may fence n1 instead of n2. That is excused. Fencing both is not.
+/// <para>
+/// <c>truth.HasLastedLongEnough(time)</c> means that the time is so long ago that no decision from before it can still
+/// be in progress. Any later time is called recent here.
+/// </para>
+/// </remarks>
 internal sealed class LossyLinkExemption(IExactTruth truth)
 {
+    // The last excused fencing: its target, the nodes at the other ends of the target's lossy links, and its time.
     private (NodeId Target, NodeSet OtherEnds, long At) _lastGrant;
 
     public static Exemption Definition { get; } = new(
@@ -23,21 +32,36 @@ internal sealed class LossyLinkExemption(IExactTruth truth)
     /// </summary>
     public bool Excuses(NodeId target)
     {
-        var indistinguishableEnds = truth.Cluster.AllNodes.Where(other => truth.LookedAlikeAt(target, other) is { } at
-            && !truth.HasLastedLongEnough(at) && !WasFencingRequested(other));
-        if (indistinguishableEnds.IsEmpty || !truth.Exempts(Definition)) return false;
+        var indistinguishableEnds = truth.Cluster.AllNodes.Where(
+            other => WereRecentlyIndistinguishable(target, other) && !WasFencingRequested(other));
+        if (indistinguishableEnds.IsEmpty) return false;
+
+        // This call counts a use of the exemption, so it comes last. It fails if the exemption is not allowed.
+        if (!truth.Exempts(Definition)) return false;
         _lastGrant = (target, indistinguishableEnds, truth.Now);
         return true;
     }
 
     /// <summary>
-    /// Returns whether the target is the other end of a link whose first end was just fenced. This applies for only a
-    /// token, because afterwards another of its lossy links may have broken, which is a separate fault.
+    /// Returns whether the target is the other end of a link whose first end was just fenced, and has no recent fault
+    /// of its own. The checker reports the fencing of such a target as a violation.
     /// </summary>
-    public bool IsOtherEndOfFencedLink(NodeId target) => _lastGrant.OtherEnds.Contains(target)
-        && truth.Now - _lastGrant.At <= truth.Cluster.Timing.Token.Ticks
-        && truth.HasLastedLongEnough(truth.SoundSince(target));
+    public bool IsOtherEndOfFencedLink(NodeId target)
+    {
+        if (!_lastGrant.OtherEnds.Contains(target)) return false;
+
+        // After one token timeout, another lossy link of the target may have broken, which is a separate fault.
+        var wasJustFenced = truth.Now - _lastGrant.At <= truth.Cluster.Timing.Token.Ticks;
+        if (!wasJustFenced) return false;
+
+        var healthySince = truth.SoundSince(target);
+        return truth.HasLastedLongEnough(healthySince);
+    }
+
+    /// <summary>Whether it was recently unclear which of the two nodes was to blame for their faulty link.</summary>
+    private bool WereRecentlyIndistinguishable(NodeId target, NodeId other) =>
+        truth.LookedAlikeAt(target, other) is { } lastTime && !truth.HasLastedLongEnough(lastTime);
 
     private bool WasFencingRequested(NodeId node) => truth.Fencing.Entries.Any(
-        each => each.Kind == FencingKind.Asked && each.Target == node && !truth.HasLastedLongEnough(each.Time));
+        entry => entry.Kind == FencingKind.Asked && entry.Target == node && !truth.HasLastedLongEnough(entry.Time));
 }

@@ -4,8 +4,8 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Exempts a lack of quorum among nodes that have missed a change of nodes or votes, and still count by the previous
-/// ones.
+/// Exempts a lack of quorum among nodes that have missed a change of the cluster's nodes or votes, and so still count
+/// quorum by the previous configuration.
 /// </summary>
 /// <remarks>The core is the set of healthy nodes that should form the cluster.</remarks>
 internal static class MissedChangeExemption
@@ -16,7 +16,7 @@ internal static class MissedChangeExemption
         + "stop their resources.")
     { AwaitsOperator = true };
 
-    /// <summary>Excuses, for invariant L1 (converges), a core without quorum.</summary>
+    /// <summary>For invariant L1 (converges): whether a missed change excuses the core's lack of quorum.</summary>
     public static bool Excuses(ITruth truth, NodeSet core) =>
         (MayHaveMissedNodeChange(truth, core) || HasMissedVoteChange(truth, core)) && truth.Exempts(Definition);
 
@@ -37,7 +37,8 @@ internal static class MissedChangeExemption
     }
 
     /// <summary>
-    /// Returns whether the core may be a majority only by a list of nodes that none of its members has stored.
+    /// Returns whether nodes were added or removed, and no node of the core has quorum or has applied the newest
+    /// revision. The core may then be a majority only by a list of nodes that none of its members has stored.
     /// </summary>
     private static bool MayHaveMissedNodeChange(ITruth truth, NodeSet core)
     {

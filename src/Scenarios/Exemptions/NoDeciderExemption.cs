@@ -4,6 +4,11 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>Exempts an undecided transaction or a vacant election while no node is allowed to commit.</summary>
+/// <remarks>
+/// Deciding a transaction or an election needs a commit to the replicated state. A "branch" is one participant's part
+/// of a two-phase transaction, and stays "prepared" until the outcome is committed. A "pair" is a <c>two-node</c>
+/// cluster, in which one node may commit alone only once its peer is known off.
+/// </remarks>
 internal static class NoDeciderExemption
 {
     public static Exemption Definition { get; } = new(
@@ -29,9 +34,10 @@ internal static class NoDeciderExemption
 
         // The view has quorum without a majority. If a rule other than two-node gave it quorum, such as a witness, it
         // must commit, unless only an absent node may have the last commits.
-        var history = truth.Exemptions;
-        var isQuorateByOtherRule = history.Quorums.ExpectedWinners is { MayBeTwoNode: false };
-        return isQuorateByOtherRule && !history.ReplicaLag.MayWaitForAbsentNode(truth, node);
+        // ExpectedWinners is null unless the cluster has zones or such another rule.
+        var runHistory = truth.Exemptions;
+        var isQuorateByOtherRule = runHistory.Quorums.ExpectedWinners is { MayBeTwoNode: false };
+        return isQuorateByOtherRule && !runHistory.ReplicaLag.MayWaitForAbsentNode(truth, node);
     }
 
     /// <summary>Returns whether the node must be able to commit the outcome of a prepared transaction.</summary>
@@ -42,15 +48,21 @@ internal static class NoDeciderExemption
         if (!truth.Exemptions.Quorums.MayUseTwoNodeRule(truth.Cluster)) return true;
 
         // The cluster may be a pair. If the peer is in the view, it takes part in each commit, and must be healthy.
-        if (view.Nodes.Count > 1) return truth.IsWell((view.Nodes - node).Lowest);
+        if (view.Nodes.Count > 1)
+        {
+            var peer = (view.Nodes - node).Lowest;
+            return truth.IsWell(peer);
+        }
 
-        // The node is alone, and may commit only once it knows that its peer is off.
+        // The node is alone, and may commit only once it knows that its peer is off. It must know that if the peer has
+        // been fenced and has no power, while all power switches work.
         var absent = truth.Cluster.MemberNodes - truth.RemovedNodes - node;
         var isPeerOff = truth.AreSwitchesHealthy
             && absent.Where(each => truth.Fenced(each) && !truth.HasPower(each)) == absent;
         if (isPeerOff) return true;
 
-        // It may also have learnt that in another way. Its status then names a leader of the replicated log.
+        // The node may also have learnt in another way that the peer is off. The sign is that the status of its
+        // component "state" names a leader of the replicated log.
         var stateStatus = truth.StatusOf(node, "state");
         return stateStatus?.Values.Any(each => each is { Name: ReplicatedState.LeaderKey, Text.Length: > 0 }) == true;
     }

@@ -4,7 +4,8 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Exempts a fencing or demotion on a node that is on probation, or is not admitted to start resources.
+/// Exempts a fencing or demotion on a node that is on probation, or is not admitted to start resources. A node puts
+/// itself on probation, and so stays out of the view, after its faults. A node is not admitted if it cannot be fenced.
 /// </summary>
 internal static class NotAdmittedExemption
 {

@@ -16,8 +16,9 @@ internal static class OutOfReachExemption
     /// <summary>Excuses a stop while the dependent still runs on <paramref name="dependentNode"/>.</summary>
     public static bool Excuses(ITruth truth, StartedAction stop, NodeId dependentNode)
     {
-        var isOutsideView =
-            dependentNode != stop.Node && !(stop.Order.Members | stop.Order.Remotes).Contains(dependentNode);
+        // Order is the coordinator's request for the stop. Its view is empty if the node has stopped on its own.
+        var nodesOfView = stop.Order.Members | stop.Order.Remotes;
+        var isOutsideView = dependentNode != stop.Node && !nodesOfView.Contains(dependentNode);
         return isOutsideView && truth.Exempts(Definition);
     }
 }

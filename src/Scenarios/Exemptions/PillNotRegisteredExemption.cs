@@ -6,6 +6,11 @@ namespace Ocf.Scenarios;
 /// Exempts a recovery that involves a node which has not registered on the poison pill disk, and so cannot be fenced by
 /// it.
 /// </summary>
+/// <remarks>
+/// A node first reads the disk, and then registers there. A pill proves nothing about a node that has not done so.
+/// There are two cases: the node has never started and so has never read the disk, or a fault of the disk has kept it
+/// from registering.
+/// </remarks>
 internal static class PillNotRegisteredExemption
 {
     public static Exemption Definition { get; } = new(
@@ -14,9 +19,7 @@ internal static class PillNotRegisteredExemption
         + "no resources, and no pill proves that it is off.")
     { AwaitsOperator = true };
 
-    /// <summary>
-    /// Returns whether the recovery waits for a fencing that only an unregistered or unread pill could do.
-    /// </summary>
+    /// <summary>Returns whether the recovery waits for the fencing of a node that no pill can fence.</summary>
     public static bool BlocksRecovery(RecoveryContext recovery) =>
         recovery.Truth is IExactTruth truth && truth.Cluster.Properties.FencingEnabled
         && (NeedsPillForUnstarted(truth, recovery) || LacksRegistration(truth, recovery));
@@ -31,6 +34,7 @@ internal static class PillNotRegisteredExemption
     private static bool LacksRegistration(IExactTruth truth, RecoveryContext recovery)
     {
         var nodesToFence = recovery.FindNodesToFence();
+        // Compare which nodes could be fenced if all had registered with those that can be fenced now.
         var nodesWithDevice = recovery.FindFenceableNodes(unreachableTargets: _ => NodeSet.Empty);
         var nodesWithUsableDevice = recovery.FindFenceableNodes(unreachableTargets: truth.UnregisteredOn);
         return nodesToFence.Overlaps(nodesWithDevice - nodesWithUsableDevice);
@@ -42,11 +46,17 @@ internal static class PillNotRegisteredExemption
     private static bool NeedsPillForUnstarted(IExactTruth truth, RecoveryContext recovery)
     {
         if (!truth.Cluster.Properties.StartupFencing) return false;
+        // recovery.Core is the set of healthy nodes that are expected to run the resources.
         var neverJoined = truth.Cluster.AllNodes - truth.RemovedNodes - recovery.Core - truth.Exemptions.Quorums.Joined;
-        return !neverJoined
-            .Where(node => !recovery.IsConfirmedByOperator(node) && HasOnlyUnreadPill(truth, node)).IsEmpty;
+        var unfenceable =
+            neverJoined.Where(node => !recovery.IsConfirmedByOperator(node) && HasOnlyUnreadPill(truth, node));
+        return !unfenceable.IsEmpty;
     }
 
+    /// <summary>
+    /// Returns whether all the node's fence devices are poison pills whose disks it has never read. A kdump device is
+    /// ignored, because a node that has never started sends no crash dump.
+    /// </summary>
     private static bool HasOnlyUnreadPill(IExactTruth truth, NodeId node)
     {
         var devices = truth.Cluster.Fencing.Where(device => device.Targets.Contains(node) && !device.IsKdump).ToList();

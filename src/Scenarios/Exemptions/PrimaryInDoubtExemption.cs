@@ -6,7 +6,10 @@ namespace Ocf.Scenarios;
 /// Exempts a process group with dynamic voting that lacks quorum because it cannot know its last primary.
 /// </summary>
 /// <remarks>
-/// With dynamic voting (<c>LastView</c>), the last primary is the set of nodes with which the group last had quorum.
+/// With dynamic voting (<c>LastView</c>), a group's quorum is counted against its last primary: the set of nodes with
+/// which the group last had quorum. Members on all of those nodes would normally have quorum. But a later attempt to
+/// form a primary, a restart, a new disk or a change of nodes can leave them unsure which primary was the last. The
+/// checker of process groups then accepts "no quorum", as long as all members receive the same answer.
 /// </remarks>
 internal static class PrimaryInDoubtExemption
 {

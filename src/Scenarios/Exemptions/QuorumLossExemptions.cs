@@ -3,17 +3,25 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Selects among the exemptions of invariant L2 (no-needless-fencing) under which a healthy node may lose its quorum.
-/// An exemption is counted only when that loss causes a stop.
+/// Selects the exemption of invariant L2 (no-needless-fencing) under which a healthy node may lose its quorum.
 /// </summary>
+/// <remarks>
+/// L2 forbids needless stops, and a node without quorum stops its resources. Its checker uses this class in two steps.
+/// When a healthy node loses quorum, <see cref="TryExplain"/> remembers the exemption that covers the loss. Only if the
+/// node then stops a resource does <see cref="ExcusesStop"/> grant that exemption, which counts it as used.
+/// </remarks>
 internal sealed class QuorumLossExemptions(IServiceTruth truth)
 {
-    // By node: when it was last seen at one end of a broken link, whose other end was not healthy.
+    // By healthy node: when it was last seen unable to reach a node that is up but not healthy.
     private readonly long?[] _linkBrokenAt = new long?[truth.Cluster.Nodes.Count];
 
     // By node: the exemption that covers its last loss of quorum.
     private readonly Exemption?[] _exemptionByNode = new Exemption?[truth.Cluster.Nodes.Count];
 
+    /// <summary>
+    /// Records the healthy nodes that cannot reach an unhealthy node which other healthy nodes still reach. If n1 cannot
+    /// reach n3 but n2 can, then n2 and n3 may form a view without n1, and n1 loses its quorum.
+    /// </summary>
     public void RecordBrokenLinks(NodeSet healthy)
     {
         foreach (var other in truth.Cluster.AllNodes - healthy)
@@ -29,9 +37,9 @@ internal sealed class QuorumLossExemptions(IServiceTruth truth)
         }
     }
 
-    /// <summary>Remembers why that node has lost its quorum.</summary>
-    /// <param name="hasRestarted">The node has not had quorum in its present incarnation.</param>
-    /// <returns>False if no exemption covers that.</returns>
+    /// <summary>Finds and remembers the exemption that covers the node's loss of quorum.</summary>
+    /// <param name="hasRestarted">Whether the node has had no quorum yet in its present incarnation.</param>
+    /// <returns>False if no exemption covers the loss.</returns>
     public bool TryExplain(NodeId node, bool hasRestarted, NodeSet healthy)
     {
         if (FindApplicable(node, hasRestarted, healthy).FirstOrDefault(truth.Exemptions.Allows) is not { } exemption)
@@ -40,6 +48,7 @@ internal sealed class QuorumLossExemptions(IServiceTruth truth)
         return true;
     }
 
+    /// <summary>Grants the remembered exemption for a stop on the node. Returns false if there is none.</summary>
     public bool ExcusesStop(NodeId node) => truth.Exempts(_exemptionByNode[node.Index]);
 
     private IEnumerable<Exemption> FindApplicable(NodeId node, bool hasRestarted, NodeSet healthy)

@@ -4,10 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>Exempts a majority that lacks quorum because a quorum rule may have given it to absent nodes.</summary>
-/// <remarks>
-/// <c>lms</c> is the arbiter's last-man-standing algorithm. The core is the set of healthy nodes that should form the
-/// cluster. <c>ExpectedWinners</c> predicts which nodes get quorum under the quorum rules.
-/// </remarks>
+/// <remarks><c>lms</c> is the arbiter's last-man-standing algorithm.</remarks>
 internal static class QuorumMovedExemption
 {
     public static Exemption Definition { get; } = new(
@@ -16,9 +13,18 @@ internal static class QuorumMovedExemption
         + "of `lms` is faulty or not enrolled, or a change of rules, zones or votes may be incomplete.")
     { AwaitsOperator = true };
 
-    /// <summary>Excuses, for invariant L1 (converges), a core without quorum.</summary>
-    public static bool Excuses(ITruth truth, NodeSet core) => core.Where(truth.Quorate).IsEmpty
-        && truth.Exemptions.Quorums.ExpectedWinners?.MustGetQuorum(core) == false && truth.Exempts(Definition);
+    /// <summary>
+    /// For invariant L1 (converges): returns whether it is excused that none of the healthy nodes that should form the
+    /// cluster (<paramref name="core"/>) has quorum.
+    /// </summary>
+    public static bool Excuses(ITruth truth, NodeSet core)
+    {
+        var hasAnyQuorum = !core.Where(truth.Quorate).IsEmpty;
+        if (hasAnyQuorum) return false;
+        // ExpectedWinners predicts which nodes get quorum under the quorum rules. Without it, nothing is excused.
+        var mayLackQuorum = truth.Exemptions.Quorums.ExpectedWinners?.MustGetQuorum(core) == false;
+        return mayLackQuorum && truth.Exempts(Definition);
+    }
 
     /// <summary>
     /// For invariant L2 (no-needless-fencing): returns whether the <c>lms</c> arbiter is faulty or was faulty within

@@ -10,9 +10,12 @@ namespace Ocf.Scenarios;
 /// L1 (converges), L7 (site-fails-over) and L11 (served-during-faults).
 /// </summary>
 /// <remarks>
-/// <c>Allows</c> only asks whether an exemption is permitted. <c>Grant</c> and <c>Exempts</c> also count it against the
-/// run, so they are called last. Groups are "tied" if a chain of colocations and orders joins them. The core is the set
-/// of healthy nodes that should form the cluster.
+/// A checker starts from the nodes on which the group must run, and subtracts the nodes of each exemption. If the group
+/// need run on no remaining node, the failure is excused. The run counts each exemption that was used for that.
+/// <para>
+/// Groups are "tied" if a chain of colocations and orders joins them. The "core" is the set of healthy nodes that
+/// should form the cluster.
+/// </para>
 /// </remarks>
 internal sealed class RecoveryExemptions(RecoveryContext recovery)
 {
@@ -59,7 +62,9 @@ internal sealed class RecoveryExemptions(RecoveryContext recovery)
             CommandInDoubtExemption.FindExemptNodes(_truth, group, nodes));
     }
 
-    /// <summary>The exemptions, with their nodes, for the stop of a changed or deleted instance.</summary>
+    /// <summary>
+    /// Returns each exemption with the nodes on which it releases a changed or deleted instance from having to stop.
+    /// </summary>
     public IEnumerable<(Exemption Why, NodeSet Nodes)> ForStop(ResourceGroup group, NodeSet nodes)
     {
         foreach (var exemption in FindBlockingExemptions(group)) yield return (exemption, nodes);
@@ -69,13 +74,14 @@ internal sealed class RecoveryExemptions(RecoveryContext recovery)
             ReplicatedStateLostExemption.Definition, ReplicatedStateLostExemption.FindExemptNodes(_truth, nodes));
     }
 
-    /// <summary>The exemptions, with their nodes, for a stop that depends on the state of other groups.</summary>
+    /// <summary>Like <see cref="ForStop"/>, for the group and all groups that are tied to it.</summary>
     public IEnumerable<(Exemption Why, NodeSet Nodes)> ForTiedStops(ResourceGroup group, NodeSet nodes) =>
         RelatedGroups.Find(group, _truth.Cluster).SelectMany(each => ForStop(each, nodes));
 
     /// <summary>
-    /// Removes exempt nodes from a requirement until it is met, and counts only the exemptions used for that. Returns
-    /// what is still missing, or null.
+    /// Checks a requirement on some nodes, and removes exempt nodes until the requirement is met. Only the exemptions
+    /// used for that are counted. <paramref name="findMissing"/> describes what the given nodes lack, or returns null
+    /// if they meet the requirement. Returns that description for the remaining nodes, or null.
     /// </summary>
     public string? CheckWithExemptions(
         NodeSet nodes, IEnumerable<(Exemption Why, NodeSet Nodes)> exemptions, Func<NodeSet, string?> findMissing)
@@ -84,6 +90,8 @@ internal sealed class RecoveryExemptions(RecoveryContext recovery)
         var usedExemptions = new List<Exemption>();
         foreach (var (exemption, exemptNodes) in exemptions)
         {
+            // Allows only asks whether the exemption is permitted. Grant also counts it against the run, so Grant is
+            // called only once the requirement is met.
             if (!nodes.Overlaps(exemptNodes) || !_truth.Exemptions.Allows(exemption)) continue;
             nodes -= exemptNodes;
             usedExemptions.Add(exemption);
@@ -94,16 +102,20 @@ internal sealed class RecoveryExemptions(RecoveryContext recovery)
         return findMissing(nodes);
     }
 
-    /// <summary>Excuses, for L1, a plan for the group that does not finish.</summary>
+    /// <summary>For L1 (converges): excuses a plan for the group that does not finish.</summary>
     public bool ExcusesPlan(ResourceGroup group) => FindBlockingExemptions(group).Any(_truth.Exemptions.Grant);
 
-    /// <summary>Excuses, for L11, an outage if the exemptions release all these nodes from taking the role.</summary>
+    /// <summary>
+    /// For L11 (served-during-faults): excuses an outage if the exemptions release all these nodes from taking the
+    /// role.
+    /// </summary>
     public bool ExcusesOutage(ResourceGroup group, NodeSet nodes, Role role)
     {
         var usedExemptions = new List<Exemption>();
         foreach (var (exemption, exemptNodes) in ForRole(group, nodes, role))
         {
-            // L11 claims to survive a faulty agent, unless its start is retried on the same node forever.
+            // L11 demands service even with a faulty agent, so that exemption normally does not count. It counts only
+            // if start failures are not fatal, because the start is then retried on the same node forever.
             var mustSurvive =
                 exemption == BrokenAgentExemption.Definition && _truth.Cluster.Properties.StartFailureIsFatal;
             if (mustSurvive || !nodes.Overlaps(exemptNodes) || !_truth.Exemptions.Allows(exemption)) continue;
@@ -114,7 +126,9 @@ internal sealed class RecoveryExemptions(RecoveryContext recovery)
         return nodes.IsEmpty && usedExemptions.TrueForAll(_truth.Exemptions.Grant);
     }
 
-    /// <summary>Excuses, for L7, a site that may be unable to start these groups or to release their ticket.</summary>
+    /// <summary>
+    /// For L7 (site-fails-over): excuses a site that may be unable to start these groups or to release their ticket.
+    /// </summary>
     /// <param name="home">The site whose run is judged, and which counts the exemption.</param>
     public bool ExcusesSite(ITruth home, IEnumerable<ResourceGroup> groups)
     {
@@ -124,6 +138,7 @@ internal sealed class RecoveryExemptions(RecoveryContext recovery)
             from each in ForRole(resourceGroup, recovery.Core, Role.Started)
             where SiteExemptions.Contains(each.Why) && CoversGroup(each.Why, each.Nodes, nodes)
             select each.Why;
+        // Exempts counts the first applicable exemption against the run.
         return home.Exempts(applicable.FirstOrDefault());
     }
 

@@ -3,7 +3,10 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Exempts a resource that waits for a node which has left while holding its shutdown lock.</summary>
+/// <summary>
+/// Excuses the cluster from recovering a resource that is under a shutdown lock. With the option <c>shutdown-lock</c>,
+/// the resources of a node that shuts down cleanly stay stopped until that node returns, and do not move elsewhere.
+/// </summary>
 internal static class ShutdownLockExemption
 {
     public static Exemption Definition { get; } = new(
@@ -15,9 +18,9 @@ internal static class ShutdownLockExemption
     {
         var truth = recovery.Truth;
         var leaving = truth.Cluster.Properties.ShutdownLock ? truth.Exemptions.Commands.Leaving : NodeSet.Empty;
-        // The core is the set of healthy nodes that should form the cluster. A lock may be held by a node that has left
-        // the core, or by a node of the core that is leaving now.
-        var lockHolders = (recovery.MayHoldLock - recovery.Core) | (recovery.Core & leaving);
+        var healthyNodes = recovery.Core;
+        // A lock may be held by a node that has already left, or by a healthy node that is leaving now.
+        var lockHolders = (recovery.MayHoldLock - healthyNodes) | (healthyNodes & leaving);
         return group.CloneOptions is null
             && group.Members.Any(each => truth.Resource(each.Index).StartedOn.Overlaps(lockHolders));
     }

@@ -3,6 +3,10 @@ using Ocf.Configuration;
 namespace Ocf.Scenarios;
 
 /// <summary>Exempts an action based on a decision that was correct when it was made, but is now outdated.</summary>
+/// <remarks>
+/// Each <c>Excuses…</c> method calls <c>truth.Exempts</c> last, because that call counts the exemption as used. It
+/// returns false if the run does not allow this exemption.
+/// </remarks>
 internal static class StaleDecisionExemption
 {
     public static Exemption Definition { get; } = new(
@@ -18,15 +22,15 @@ internal static class StaleDecisionExemption
 
     /// <summary>
     /// Excuses, for invariant S3 (single-dc), a start just after a loss of quorum, because a slow disk may delay a
-    /// start for up to a token.
+    /// start for up to a token. <paramref name="quorateAt"/> is when the node last had quorum; null if it never had.
     /// </summary>
     public static bool ExcusesStartWithoutQuorum(ITruth truth, long? quorateAt) =>
         truth.Now - quorateAt <= truth.Cluster.Timing.Token.Ticks
         && truth.Cluster.Properties.NoQuorumPolicy != NoQuorumPolicy.Ignore && truth.Exempts(Definition);
 
     /// <summary>
-    /// Excuses, for invariant S17 (constraints-hold), an action if a fault or command has occurred since it was
-    /// ordered.
+    /// Excuses, for invariant S17 (constraints-hold), an action if a fault or command has occurred since the
+    /// coordinator requested the action.
     /// </summary>
     public static bool ExcusesOrder(IServiceTruth truth, ActionRequest request) =>
         truth.LastFaultAt >= request.At && truth.Exempts(Definition);
@@ -39,17 +43,21 @@ internal static class StaleDecisionExemption
         MayPrecedeProhibition(truth, request, prohibition) && truth.Exempts(Definition);
 
     /// <summary>
-    /// Returns whether the action may have been decided before the prohibition was committed. A slow disk delays an
-    /// action for at most a token, measured by the clock of a running node.
+    /// Returns whether the coordinator may have decided on the requested action before the prohibition was committed.
     /// </summary>
     public static bool MayPrecedeProhibition(IServiceTruth truth, ActionRequest request, Prohibition prohibition)
     {
-        // Different views decide the question. Within one view, compare the times, allowing two tokens for delays.
+        // If the two happened in different views, the order of the views decides.
         var viewComparison = request.View.CompareTo(prohibition.View);
         if (viewComparison != 0) return viewComparison < 0;
+
+        // Within one view, compare the times. A healthy coordinator sends a request at most two tokens after deciding
+        // on it. One that was frozen or had a stalled disk in that time may have decided much earlier.
         var earliestDecisionTime = request.At - 2 * truth.Cluster.Timing.Token.Ticks;
-        var isCertainlyLater =
-            prohibition.Since < earliestDecisionTime && truth.SoundSince(request.From) < earliestDecisionTime;
-        return !isCertainlyLater;
+        var wasProhibitedEarlier = prohibition.Since < earliestDecisionTime;
+        var isCertainlyDecidedLater = wasProhibitedEarlier && WasCoordinatorHealthyThroughout();
+        return !isCertainlyDecidedLater;
+
+        bool WasCoordinatorHealthyThroughout() => truth.SoundSince(request.From) < earliestDecisionTime;
     }
 }

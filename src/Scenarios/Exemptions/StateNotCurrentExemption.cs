@@ -4,10 +4,24 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Exempts starts and promotions that wait because the core's replicated state may lack commits.</summary>
+/// <summary>
+/// An exemption from the demand that resources recover. It applies when starts or promotions rightly wait, because an
+/// absent node may be the only one that has the last commits of the replicated state.
+/// </summary>
 /// <remarks>
-/// The core is the set of healthy nodes that should form the cluster. Groups are "tied" if a chain of colocations and
-/// orders joins them.
+/// The "core" is the set of healthy nodes that should form the cluster, and <c>FirstMember</c> is one of them. Resource
+/// groups are "tied" if a chain of colocations and orders joins them. A "pair" is a cluster of two nodes.
+/// <list type="number">
+/// <item>The survivor of a pair had not caught up with its peer when that peer was lost. It need start nothing.</item>
+/// <item>
+/// One node of a pair has started alone without fencing its peer, or a majority depends on a node whose new disk has
+/// not caught up. Then no promotion is demanded, and no start that depends on the replicated state.
+/// </item>
+/// <item>
+/// The survivor of a pair without fencing cannot commit. It need not promote an instance that started after its peer
+/// was lost, because that instance cannot store its promotion score.
+/// </item>
+/// </list>
 /// </remarks>
 internal static class StateNotCurrentExemption
 {
@@ -21,7 +35,7 @@ internal static class StateNotCurrentExemption
     { AwaitsOperator = true };
 
     /// <summary>
-    /// Returns whether the core may lack commits, and that prevents all starts or those of one of the tied groups.
+    /// Returns whether the tied groups need not start, because the core may lack commits (cases 1 and 2).
     /// </summary>
     public static bool BlocksRecovery(RecoveryContext recovery, List<ResourceGroup> tiedGroups)
     {
@@ -33,7 +47,7 @@ internal static class StateNotCurrentExemption
         return tiedGroups.Exists(group => NeedsReplicatedState(truth.Cluster, group));
     }
 
-    /// <summary>The nodes on which no promotion is demanded.</summary>
+    /// <summary>Returns the subset of the nodes on which the group need not be promoted (cases 1 to 3).</summary>
     public static NodeSet FindExemptNodes(RecoveryContext recovery, ResourceGroup group, NodeSet nodes) =>
         MayLackCommits(recovery) ? nodes : nodes.Where(node => MayLackPromotionScore(recovery, group, node));
 
@@ -41,10 +55,15 @@ internal static class StateNotCurrentExemption
         recovery.Truth.Exemptions.ReplicaLag.MayWaitForAbsentNode(recovery.Truth, recovery.FirstMember);
 
     /// <summary>Returns whether the decision to start the group depends on data in the replicated state.</summary>
-    private static bool NeedsReplicatedState(ClusterConfiguration cluster, ResourceGroup group) =>
-        group.MultipleActive == MultipleActivePolicy.StopOnly || cluster.Properties.ShutdownLock
-        || (PlacementInfluences.GetFactors(cluster, group) & (PlacementFactors.Ticket | PlacementFactors.Attributes))
-            != 0;
+    private static bool NeedsReplicatedState(ClusterConfiguration cluster, ResourceGroup group)
+    {
+        // Placement locks, tickets and node attributes are all stored in the replicated state.
+        var mayHavePlacementLock =
+            group.MultipleActive == MultipleActivePolicy.StopOnly || cluster.Properties.ShutdownLock;
+        if (mayHavePlacementLock) return true;
+        var factors = PlacementInfluences.GetFactors(cluster, group);
+        return (factors & (PlacementFactors.Ticket | PlacementFactors.Attributes)) != 0;
+    }
 
     /// <summary>
     /// Returns whether the instance on that node may lack a promotion score. An instance sets its score when it starts,
@@ -56,11 +75,12 @@ internal static class StateNotCurrentExemption
         var truth = recovery.Truth;
         var peer = truth.Cluster.MemberNodes - recovery.Core;
         if (!HolderExemptions.IsUnfencedPair(truth.Cluster) || peer.Count != 1) return false;
+        // Once an operator has confirmed that the peer is off, the survivor can commit again.
         if (recovery.IsConfirmedByOperator(peer.Lowest)) return false;
         if (truth.TroubledSince(peer.Lowest) is not { } lostAt) return false;
 
-        // Look for an instance that has started later than a token before the peer was lost, and still runs. Each
-        // interval is one run of the resource on a node, and its end is negative while it lasts.
+        // Look for an instance that still runs, and that started after the peer was lost or at most one token timeout
+        // before. Each interval is one run of the resource on a node, and its end (Until) is negative while it lasts.
         var earliestStart = (lostAt - truth.Cluster.Timing.Token).Ticks;
         return truth.Resource(group.Members[^1].Index).Intervals
             .Any(each => each.Node == node && each.Until < 0 && each.From >= earliestStart);

@@ -5,8 +5,8 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Tries, in a fixed order, the exemptions under which a node's status may differ from the ground truth
-/// (L10 (true-conditions)).
+/// Decides whether a wrong fact in a node's status is excused. Invariant L10 (true-conditions) demands that the status
+/// agrees with what really happens in the run. This class tries the exemptions from that invariant in a fixed order.
 /// </summary>
 internal static class StatusExemptions
 {
@@ -19,7 +19,10 @@ internal static class StatusExemptions
         if (CommandInDoubtExemption.Covers(truth, answer)) yield return CommandInDoubtExemption.Definition;
         if (UnheardDeviceExemption.Covers(truth, answer)) yield return UnheardDeviceExemption.Definition;
         if (UnheardNodeExemption.Covers(truth, answer)) yield return UnheardNodeExemption.Definition;
-        if (answer.Resource < 0) yield break;
+
+        // The remaining exemptions apply only to facts about a resource.
+        var isAboutResource = answer.Resource >= 0;
+        if (!isAboutResource) yield break;
         if (SwitchoverWithoutStopExemption.Covers(truth, answer))
             yield return SwitchoverWithoutStopExemption.Definition;
         if (BrokenAgentExemption.Covers(truth, answer.Resource)) yield return BrokenAgentExemption.Definition;

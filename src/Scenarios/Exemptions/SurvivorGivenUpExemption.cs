@@ -19,7 +19,8 @@ internal static class SurvivorGivenUpExemption
         + "gone on. Their last views, commits and writes are lost, and so is the outcome of a prepared transaction.");
 
     /// <summary>
-    /// Excuses the loss of a commit or a transaction outcome that the world has recorded as abandoned.
+    /// Excuses a loss, such as that of a commit or a transaction's outcome, if the caller has found that the lost data
+    /// was on nodes that were given up (<paramref name="isGivenUp"/>).
     /// </summary>
     /// <param name="invariant">The id of the invariant; needed only if the caller is not a checker.</param>
     public static bool Excuses(ITruth truth, bool isGivenUp, string? invariant = null) =>
@@ -29,11 +30,14 @@ internal static class SurvivorGivenUpExemption
     public static bool ExcusesForgottenView(ITruth truth) => Excuses(truth, truth.Exemptions.Quorums.WasRecovered);
 
     /// <summary>
-    /// Excuses, for S3, two successive quorate views without a common member, because a recovery begins a new history.
-    /// A recovery shows in two ways. It skips many epochs. But it skips them from a view that need not be the latest,
-    /// so the views of two recoveries may be close together and, with a wrong clock, in either order. The caller
-    /// therefore also reports whether it has counted a recovery between the two views.
+    /// Excuses, for invariant S3 (single-dc), two successive quorate views without a common member, if a recovery lies
+    /// between them. A recovery begins a new history.
     /// </summary>
+    /// <remarks>
+    /// A recovery normally shows as a jump of about <see cref="EpochGaps.Recovery"/> epochs. But two recoveries may
+    /// jump from the same old view, so that their views have similar epochs. For that case the caller counts the
+    /// recoveries itself, and passes <paramref name="isRecoveryBetween"/>.
+    /// </remarks>
     public static bool ExcusesGap(ITruth truth, View earlier, View later, bool isRecoveryBetween)
     {
         var hasSkippedEpochs =
@@ -68,18 +72,19 @@ internal static class SurvivorGivenUpExemption
         Excuses(
             truth, promotion.IsStatusDiscardedByOperator || IsLoneWriterGivenUp(truth, promotion.Resource, wasForced));
 
-    /// <summary>
-    /// Returns whether the writes of a node that served alone were abandoned. If two nodes serve alone in turn, neither
-    /// can know that the other has marked its copy as outdated, so a third-party agent promotes an outdated copy. Ocf's
-    /// own database agent is not excused, because it trusts no marks from before a recovery or a takeover. The one
-    /// exception is in a pair: the abandoned node may return alone, and cannot know that an operator has forced the
-    /// promotion of its peer's copy.
-    /// </summary>
+    /// <summary>Returns whether a copy may lack writes because a sole survivor was given up.</summary>
     private static bool IsLoneWriterGivenUp(IServiceTruth truth, int resource, bool wasForced)
     {
         var quorums = truth.Exemptions.Quorums;
         if (!quorums.WasSoleSurvivorConfirmedOff) return false;
+
+        // If two nodes serve alone in turn, neither can know that the other has marked its copy as outdated. A
+        // third-party agent then promotes an outdated copy. Ocf's own database agent is not excused for that, because
+        // it trusts no marks from before a recovery or a takeover.
         var usesThirdPartyAgent = truth.FindDatabase(resource) is null;
+
+        // In a pair, Ocf's agent is excused too after a forced promotion. The abandoned node may return alone, and
+        // cannot know that an operator has forced the promotion of its peer's copy.
         if (truth.Cluster.Quorum.TwoNode) return usesThirdPartyAgent || wasForced;
         return quorums.WasRecovered && usesThirdPartyAgent;
     }

@@ -5,7 +5,8 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// Exempts a second primary if the agent's demotion only records the new role, and the old primary serves until it is
-/// stopped.
+/// stopped. For example, n1 is demoted but not stopped, and n2 is promoted, so both serve as the primary. The oracle
+/// lists nodes such as n1 in <c>SwitchedOver</c>.
 /// </summary>
 internal static class SwitchoverWithoutStopExemption
 {

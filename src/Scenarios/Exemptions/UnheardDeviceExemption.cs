@@ -2,7 +2,10 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Exempts a wrong status if no member has received the answer of a fence device.</summary>
+/// <summary>
+/// Exempts a node's wrong status from invariant L10 (true-conditions), if the status is wrong only because no member
+/// has received the answer of a fence device.
+/// </summary>
 internal static class UnheardDeviceExemption
 {
     public static Exemption Definition { get; } = new(
@@ -11,12 +14,13 @@ internal static class UnheardDeviceExemption
         + "answer no member has.");
 
     /// <summary>
-    /// For invariant L10 (true-conditions): returns whether the answer is wrong only because a fence device's result is
-    /// unknown.
+    /// Returns whether the exemption applies to a fact on which a node's status differs from the truth.
     /// </summary>
     public static bool Covers(ITruth truth, StatusAnswer answer) => answer switch
     {
+        // The nodes cannot know that a device is still working on a call that they have given up.
         { Fact: "stable" } => answer.HasAbandonedFenceCall,
+        // The node really is fenced and out of the view, but the status does not list it as fenced yet.
         { Fact: "fenced", Node: { } node } =>
             truth.Fenced(node) && answer.Absent.Contains(node) && !answer.Snapshot.Facts.Fenced.Contains(node),
         _ => false,

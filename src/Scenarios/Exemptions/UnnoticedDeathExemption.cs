@@ -14,6 +14,7 @@ internal static class UnnoticedDeathExemption
         "The resource or a tied one is dead, and has no monitor, has one whose failures are ignored, or has died on a "
         + "node under maintenance.");
 
+    /// <summary>Returns whether a resource of any of the groups may be dead without the cluster knowing.</summary>
     public static bool Covers(ITruth truth, IEnumerable<ResourceGroup> groups) =>
         groups.Any(group => MayBeMistakenForRunning(truth, group));
 
@@ -24,8 +25,8 @@ internal static class UnnoticedDeathExemption
         truth.Resource(resource.Index).IsDisturbed && !resource.IsWatched && truth.Exempts(Definition);
 
     /// <summary>
-    /// Returns whether a resource of the group may be dead but believed to be running, because its node is configured
-    /// not to monitor it or to ignore its failures.
+    /// Returns whether a resource of the group may be dead but believed to be running. That happens if the resource has
+    /// no monitor, has died on a node under maintenance, or has failures that are ignored.
     /// </summary>
     private static bool MayBeMistakenForRunning(ITruth truth, ResourceGroup group) =>
         group.Members.Any(resource => MayBeDeadUnnoticed(truth, resource));
@@ -33,11 +34,16 @@ internal static class UnnoticedDeathExemption
     private static bool MayBeDeadUnnoticed(ITruth truth, Resource resource)
     {
         if (truth.Resource(resource.Index) is not { IsDisturbed: true } state) return false;
+
+        // MayRunOn holds the nodes that started the resource and have not stopped it. PresentOn is where it truly runs.
         var mayBeBelievedRunningWhereAbsent = !state.PresentOn.Contains(state.MayRunOn);
         if (!resource.IsWatched && mayBeBelievedRunningWhereAbsent) return true;
+
+        // UnnoticedChangeOn holds the nodes on which the resource started or ended without the cluster's knowledge.
         var underMaintenance =
             state.UnnoticedChangeOn.Where(node => (truth as IExactTruth)?.IsInMaintenance(node) == true);
         if (!underMaintenance.IsEmpty) return true;
+
         return resource.OnFail.Monitor == OnFail.Ignore && truth.FailCount(resource.Index) > 0;
     }
 }

@@ -4,7 +4,8 @@ using Ocf.Nodes;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Exempts a quorum or a vote that is counted by the previous votes while a change has not reached all members.
+/// Exempts a cluster from the quorum invariants while a change of its votes has not reached all members. Meanwhile some
+/// members rightly count by the previous cluster file, so their result may be wrong by the newest file.
 /// </summary>
 internal static class VotesInTransitionExemption
 {
@@ -14,8 +15,9 @@ internal static class VotesInTransitionExemption
         + "the former ones.");
 
     /// <summary>
-    /// Excuses, for invariant S3 (single-dc), a quorum that is valid by a cluster file still in use. A file is in use
-    /// until a view with a later one has settled, and for as long as a member still has it.
+    /// Returns whether a view's quorum is exempt from invariant S3 (single-dc), because it is valid by a cluster file
+    /// that is still in use. A file is in use while a member of the view has it. It is also in use until a view with a
+    /// later file has settled; <c>ExpectedWinners.Files</c> holds those files.
     /// </summary>
     public static bool ExcusesQuorum(IServiceTruth truth, View view, Func<ClusterConfiguration, bool> givesQuorum) =>
         view.Members.Select(each => truth.FileOn(each.Node))
@@ -24,8 +26,8 @@ internal static class VotesInTransitionExemption
         && truth.Exempts(Definition);
 
     /// <summary>
-    /// Excuses, for invariant S10 (vote-agreement), a count of votes that is correct by another configuration of the
-    /// run.
+    /// Returns whether a count of votes is exempt from invariant S10 (vote-agreement), because it is correct by some
+    /// configuration that the run has had.
     /// </summary>
     public static bool ExcusesCount(ITruth truth, Func<ClusterConfiguration, bool> isRight) =>
         truth is IServiceTruth exact && exact.Configurations.Any(isRight) && truth.Exempts(Definition);

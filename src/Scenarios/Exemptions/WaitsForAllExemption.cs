@@ -3,7 +3,10 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>Exempts a lack of quorum while newly started nodes wait for all others, as configured.</summary>
-/// <remarks>The core is the set of healthy nodes that should form the cluster.</remarks>
+/// <remarks>
+/// With <c>wait-for-all</c>, a node that has just started has no quorum until it has seen every other node. If one node
+/// stays away, the healthy nodes therefore lack quorum through no fault of the code.
+/// </remarks>
 internal static class WaitsForAllExemption
 {
     public static Exemption Definition { get; } = new(
@@ -13,9 +16,9 @@ internal static class WaitsForAllExemption
     { AwaitsOperator = true };
 
     /// <summary>
-    /// For invariant L1 (<c>converges</c>): excuses a core that lacks a member and in which no node is quorate. One
-    /// quorate node ends the exemption, because it has seen all nodes or knows the others to be off, and passes that
-    /// on.
+    /// For invariant L1 (<c>converges</c>): excuses the healthy nodes that should form the cluster
+    /// (<paramref name="core"/>) if a configured member is not among them, and none of them is quorate. A single
+    /// quorate node ends the exemption: it has seen all nodes or knows the missing ones to be off, and tells the rest.
     /// </summary>
     public static bool Excuses(ITruth truth, NodeSet core)
     {

@@ -9,9 +9,10 @@ namespace Ocf.Scenarios;
 /// for it.
 /// </summary>
 /// <remarks>
-/// The scheduler assigns nodes first, and applies ordering constraints afterwards. An instance whose prerequisite does
-/// not run therefore "waits in place": it occupies its assigned node without running. Groups are "tied" if a chain of
-/// colocations and orders joins them. The core is the set of healthy nodes that should form the cluster.
+/// The scheduler assigns nodes first, and applies ordering constraints afterwards. Suppose that the instance db-0 is
+/// assigned to n1, but is ordered after a resource that does not run. Then db-0 "waits in place": it does not start,
+/// but it still uses capacity on n1, and keeps resources that must avoid it off n1.
+/// <para>Groups are "tied" if a chain of colocations and orders joins them.</para>
 /// </remarks>
 internal static class WaitsInPlaceExemption
 {
@@ -26,7 +27,10 @@ internal static class WaitsInPlaceExemption
         IsTiedToUniqueClone(recovery.Truth, group)
         && (IsColocatedWithWaitingGroup(recovery.Truth, group) || MayWaitElsewhere(recovery, group));
 
-    /// <summary>The nodes whose capacity a resource that does not run may hold.</summary>
+    /// <summary>
+    /// Returns those of the nodes that lack the capacity for the group if waiting instances are counted as users of
+    /// capacity. Returns none unless the group is tied to a globally unique clone.
+    /// </summary>
     public static NodeSet FindNodesWithUncertainCapacity(RecoveryContext recovery, ResourceGroup group, NodeSet nodes)
     {
         var truth = recovery.Truth;
@@ -58,23 +62,28 @@ internal static class WaitsInPlaceExemption
             && MayWaitInPlace(truth, truth.Cluster.Groups[truth.Cluster.FindGroupWith(colocation.Primary)]));
 
     /// <summary>
-    /// Returns whether an instance of an interleaved clone may have been assigned to a node on which the clone that it
-    /// is ordered after does not run, so that it waits there.
+    /// Returns whether the group is an interleaved clone with an instance that may wait on an unsuitable node. An
+    /// instance of such a clone needs its prerequisite on its own node. If the clone has fewer instances than there are
+    /// nodes, an instance may be assigned to a node without the prerequisite, although another node has it.
     /// </summary>
     private static bool MayWaitElsewhere(RecoveryContext recovery, ResourceGroup group)
     {
         if (group.CloneOptions is not { IsInterleaved: true }) return false;
+
+        // Core is the set of healthy nodes that should form the cluster.
         var hasFewerInstancesThanNodes = group.Members[0].MaxActive < recovery.Core.Count;
         if (!hasFewerInstancesThanNodes) return false;
         return PlacementInfluences.FindPrerequisiteOrders(group, recovery.Truth.Cluster).Any(order =>
-            order.Kind == OrderKind.Mandatory
-                && !recovery.Runnable.FindPrerequisiteNodes(order).Contains(recovery.Core));
+        {
+            if (order.Kind != OrderKind.Mandatory) return false;
+            var runsOnAllHealthyNodes = recovery.Runnable.FindPrerequisiteNodes(order).Contains(recovery.Core);
+            return !runsOnAllHealthyNodes;
+        });
     }
 
     /// <summary>
-    /// Returns whether the group may be assigned to a node on which it waits without running. As in Pacemaker, a group
-    /// gets its node before ordering constraints are considered. While it waits for another group, it keeps the groups
-    /// that must avoid it off that node, unless the search for a better placement changes that.
+    /// Returns whether the group may be assigned to a node on which it waits without running. That is possible if one
+    /// of its instances does not run, and the group has a mandatory prerequisite or must run with a group that waits.
     /// </summary>
     /// <param name="visitedGroups">
     /// The groups already visited by the recursion, because colocations may form a cycle.

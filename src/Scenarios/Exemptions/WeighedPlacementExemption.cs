@@ -3,15 +3,17 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Exempts the move of a resource whose node follows from a sum of scores, because only a second scheduler could check
-/// that placement.
+/// Excuses the move of a healthy resource if the scheduler chooses its node by adding up scores. To tell whether such a
+/// move was needed, the checker would have to be a second scheduler.
 /// </summary>
 /// <remarks>
-/// <see cref="PlacementFactors"/> lists what affects a group's placement, such as load, tickets, attributes or other
-/// resources. Groups are "tied" if a chain of colocations and orders joins them.
+/// For example, a database prefers n1 by 50 and a web server's node by 100. After a change, the sums may favour another
+/// node. A group's <see cref="PlacementFactors"/> are the kinds of things that affect its placement, such as load,
+/// tickets, attributes or other resources. Groups are "tied" if a chain of colocations and orders joins them.
 /// </remarks>
 internal static class WeighedPlacementExemption
 {
+    // The last sentence of the text means: one change can excuse a move, but not also the move back.
     public static Exemption Definition { get; } = new(
         "weighed-placement",
         "After a recent change, a healthy resource or primary moves whose node follows from a sum of scores: by a "
@@ -49,19 +51,35 @@ internal static class WeighedPlacementExemption
             tiedGroups.Exists(other => other.Has(each.Dependent)) && (each.Score < 0 || !group.Has(each.Primary)));
     }
 
-    /// <summary>Whether the node of the group follows from a sum of scores.</summary>
-    private static bool IsPlacedByScoreSum(ITruth truth, ResourceGroup group) =>
-        PlacementInfluences.GetFactors(truth.Cluster, group).HasFlag(PlacementFactors.Load)
-        || truth.Cluster.Locations
-            .Any(each => each.Resources.Any(group.Has) && !NodeLocationRules.IsSimpleLocation(each, group))
-        || truth.Cluster.Colocations.Any(each =>
+    /// <summary>Whether the scheduler chooses the group's node by adding up scores.</summary>
+    private static bool IsPlacedByScoreSum(ITruth truth, ResourceGroup group)
+    {
+        var dependsOnLoad = PlacementInfluences.GetFactors(truth.Cluster, group).HasFlag(PlacementFactors.Load);
+        if (dependsOnLoad) return true;
+
+        var hasComplexLocation = truth.Cluster.Locations
+            .Any(each => each.Resources.Any(group.Has) && !NodeLocationRules.IsSimpleLocation(each, group));
+        if (hasComplexLocation) return true;
+
+        return truth.Cluster.Colocations.Any(each =>
             (group.Has(each.Dependent) || group.Has(each.Primary)) && IsColocationWeighed(truth, group, each.Score));
+    }
 
     /// <summary>
-    /// Returns whether a colocation with this score is weighed against other scores, and so does not decide alone. It
-    /// decides alone only if it is mandatory, and the group is no clone, has no node scores, and has no other factor.
+    /// Returns whether a colocation with this score is weighed against other scores, and so does not decide the group's
+    /// node alone.
     /// </summary>
-    private static bool IsColocationWeighed(ITruth truth, ResourceGroup group, int colocationScore) =>
-        colocationScore < Score.Infinity || group.CloneOptions is not null || group.Scores.Any(score => score != 0)
-        || PlacementInfluences.GetFactors(truth.Cluster, group) != PlacementFactors.OtherResources;
+    private static bool IsColocationWeighed(ITruth truth, ResourceGroup group, int colocationScore)
+    {
+        var isOptionalOrNegative = colocationScore < Score.Infinity;
+        var isClone = group.CloneOptions is not null;
+        if (isOptionalOrNegative || isClone) return true;
+
+        var hasNodeScores = group.Scores.Any(score => score != 0);
+        if (hasNodeScores) return true;
+
+        var dependsOnlyOnOtherResources =
+            PlacementInfluences.GetFactors(truth.Cluster, group) == PlacementFactors.OtherResources;
+        return !dependsOnlyOnOtherResources;
+    }
 }

@@ -4,7 +4,8 @@ using Ocf.Nodes;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Exempts a plain majority that has quorum against the zone rules, because no store contains the zones yet.
+/// Exempts a view that has quorum by a plain majority of votes, although the zone rules would deny it quorum. The zone
+/// rules take effect only once the nodes have stored the zones, which a new or recovered cluster has not done yet.
 /// </summary>
 internal static class ZonesNotStoredExemption
 {
@@ -22,12 +23,18 @@ internal static class ZonesNotStoredExemption
     {
         var mayIgnoreZones = view.Level < FeatureLevel.FoundingZones || wasFoundedWithoutZones;
         if (!mayIgnoreZones) return false;
+
+        // IsFounding is true while the cluster is new, and no view has put its zones in force.
         var isFoundingOrRecovering =
             truth.Exemptions.Quorums is { WasRecovered: true } or { WasFoundedAgain: true }
                 or { ExpectedWinners.IsFounding: true };
         if (!isFoundingOrRecovering) return false;
+
+        // The view must have more than half of the votes under some revision of the cluster file.
         var hasPlainMajority =
             truth.Configurations.Any(file => VoteMajority.CountVoteMargin(view.Nodes, file.AllNodes, file) > 0);
+
+        // Exempts comes last, because it counts each exemption that it grants.
         return hasPlainMajority && truth.Exempts(Definition);
     }
 }

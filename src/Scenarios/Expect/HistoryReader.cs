@@ -6,7 +6,8 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class HistoryReader(ScenarioReadContext context, IReadOnlyList<Workload> workloads)
 {
-    /// <param name="readId">Reads the claim's id, and returns its argument if the claim has none.</param>
+    /// <summary>Reads the entry as a claim. Returns null if it names no valid workload.</summary>
+    /// <param name="readId">Reads the claim's id. Its argument is the default, for a claim without an id.</param>
     public Claim? Read(MappingReader reader, Func<string, string> readId)
     {
         var place = reader.Mapping.Place;
@@ -14,12 +15,16 @@ internal sealed class HistoryReader(ScenarioReadContext context, IReadOnlyList<W
         var workloadIndex = ReadWorkload(reader.Require("workload"));
         var checkNode = reader.Require("check");
         string[] unsupportedChecks = ["sequential", "lock-service", "fair", "total-order", "no-lost-writes"];
-        // Each of these keys has only one valid value, so they are read only to report errors.
-        if (!context.Values.RejectUnsupported(checkNode, "a check of histories", unsupportedChecks))
-            context.Values.Word(checkNode, "'check'", true, ("linearizable", true));
-        context.Values.Word(reader.Get("per"), "'per'", true, ("key", true));
+        // Each of the keys 'check' and 'per' has only one valid word. They are read only to report any other word, so
+        // the Boolean values that Word needs are dummies.
+        var isCheckRejected = context.Values.RejectUnsupported(checkNode, "a check of histories", unsupportedChecks);
+        if (!isCheckRejected) context.Values.Word(checkNode, "'check'", otherwise: true, ("linearizable", true));
+        context.Values.Word(reader.Get("per"), "'per'", otherwise: true, ("key", true));
         reader.Finish();
         if (workloadIndex < 0) return null;
+
+        // A history claim is judged from the workload's operations. Of the condition only the text matters, and the
+        // claim's times are unused.
         var text = $"what the clients of '{workloads[workloadIndex].Id}' saw is linearizable";
         var condition = new Condition(text, place, new ConstantBoolean(true), context.Names.NodesByNumber);
         return new Claim(

@@ -46,10 +46,10 @@ internal enum Act
     BreakSwitch,
     BreakWitness,
 
-    /// <summary>Act at the other sites of the arbitrated tickets.</summary>
+    /// <summary>Inject faults or commands at the other sites that compete for this cluster's tickets.</summary>
     OtherSites,
 
-    /// <summary>Run a copy of the cluster that reaches its witnesses.</summary>
+    /// <summary>Run a duplicate of the cluster, which can reach the same witnesses as the original.</summary>
     CopyCluster,
 
     /// <summary>Have an agent's action fail, hang, lie or take long.</summary>

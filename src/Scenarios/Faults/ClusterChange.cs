@@ -53,6 +53,7 @@ public sealed record ClusterChange
     internal IReadOnlyList<GroupChange> Groups { get; init; } = [];
 
     /// <summary>A group whose ids change, and the way in which they do.</summary>
+    /// <remarks>The group is given by its index. Null if no id changes.</remarks>
     internal (AliasKind Kind, int Group)? Alias { get; init; }
 
     /// <summary>The nodes that the file lacks.</summary>
@@ -102,15 +103,20 @@ public sealed record ClusterChange
         cluster.Groups[group].Instance is null && cluster.Fencing.All(device => device.Resources.Count == 0)
         && cluster.Locations.Count + cluster.Colocations.Count + cluster.Orders.Count + cluster.Tickets.Count == 0;
 
+    /// <summary>Returns the configuration that results from applying this change to the original one.</summary>
     public ClusterConfiguration AppliedTo(ClusterConfiguration cluster)
     {
         if (Alias is var (kind, aliasedGroupIndex))
             cluster = ResourceAliases.Apply(kind, cluster.Groups[aliasedGroupIndex], cluster);
+
         foreach (var group in Groups) cluster = group.ApplyTo(cluster);
         var orderedDevices = IsReversed ? cluster.Fencing.Reverse() : cluster.Fencing;
         FencingDevice[] devices =
-            [.. orderedDevices.Select(ApplyDeviceChange).OfType<FencingDevice>()
-                .Select((each, i) => each with { Index = i })];
+        [
+            .. orderedDevices.Select(ApplyDeviceChange)
+                .OfType<FencingDevice>() // Leaves out the removed devices, which are null.
+                .Select((each, i) => each with { Index = i }),
+        ];
         return RemoveNodes(Absent, cluster with
         {
             Quorum = BuildQuorumOptions(cluster),
@@ -145,12 +151,16 @@ public sealed record ClusterChange
     private QuorumOptions BuildQuorumOptions(ClusterConfiguration cluster)
     {
         var baseOptions = Quorum ?? cluster.Quorum;
+        // two-node needs two members with one vote each.
         var isTwoNode = IsTwoNode
             ?? (baseOptions.TwoNode && !Absent.Overlaps(cluster.MemberNodes) && Votes.All(votes => votes == 1));
         // If two-node is switched on or off, wait-for-all follows it unless the change says otherwise.
         var waitsForAll = WaitsForAll ?? (isTwoNode == baseOptions.TwoNode ? baseOptions.Waits : isTwoNode);
         var minimalOptions = QuorumOptions.Exactly(isTwoNode, waitsForAll);
         if (isTwoNode) return minimalOptions;
+
+        // Keep the other options. A tie-breaker that names an absent node falls back to the lowest node, and
+        // last-man-standing is dropped if a member has several votes.
         return minimalOptions with
         {
             AutoTieBreaker = baseOptions.AutoTieBreaker?.Nodes.Any(IsAbsent) == true
@@ -193,7 +203,8 @@ public sealed record ClusterChange
     private List<ResourceGroup> BuildGroups(ClusterConfiguration cluster)
     {
         var remainingGroups = cluster.Groups.Where(group => group.Index != Removed);
-        // The instances of a globally unique clone stay together, and in their order.
+        // The instances of a globally unique clone are consecutive groups. Each sorts by the index of the first one, so
+        // they stay together and in their order.
         if (IsReversed)
             remainingGroups = remainingGroups.OrderByDescending(group => group.Index - (group.Instance?.Number ?? 0));
         var groups = new List<ResourceGroup>();

@@ -62,13 +62,13 @@ public enum DiskFaultKind
     /// <summary>As <see cref="Replaced"/>, and the id beside the cluster file is gone too.</summary>
     Reinstalled,
 
-    /// <summary>No fault: an operator takes a snapshot of it, while the daemon runs.</summary>
+    /// <summary>No fault: an operator takes a snapshot of the disk, while the daemon runs.</summary>
     Snapshot,
 
     /// <summary>As <see cref="Replaced"/>, but the new disk has the last snapshot, if there is one.</summary>
     RolledBack,
 
-    /// <summary>Its file system has a twentieth of its space left.</summary>
+    /// <summary>The file system has a twentieth of its space left.</summary>
     LowSpace,
 
     /// <summary>

@@ -11,7 +11,7 @@ internal enum FailureDomainKind
     /// <summary>Nothing is lost: the step repairs something, or only makes it slower.</summary>
     None,
 
-    /// <summary>These machines, or what only they have: their disks, agents, cables and paths to a device.</summary>
+    /// <summary>The listed nodes, or parts that only they use: disks, agents, cables and paths to a device.</summary>
     Nodes,
 
     /// <summary>Links between nodes, of which neither end is to blame.</summary>
@@ -25,7 +25,7 @@ internal enum FailureDomainKind
 /// Describes which components a fault makes unavailable. Invariant L11 (<c>served-during-faults</c>) uses it to decide
 /// whether the cluster must keep serving.
 /// </summary>
-/// <param name="SyncTime">How long a write to a disk may take from then on.</param>
+/// <param name="SyncTime">For a fault that slows a disk: how long a write to that disk may take.</param>
 internal readonly record struct FailureDomain(
     FailureDomainKind Kind, NodeSet Nodes = default, TimeSpan SyncTime = default)
 {
@@ -33,10 +33,14 @@ internal readonly record struct FailureDomain(
 
     public static FailureDomain Network => new(FailureDomainKind.Network);
 
-    /// <param name="nodes">The nodes of a concrete verb, whose selector has been resolved to names.</param>
+    /// <summary>Returns the domain of a fault that affects these nodes.</summary>
+    /// <param name="nodes">A selector that has been resolved to the names of nodes.</param>
     public static FailureDomain ForNodes(NodeSelector nodes) => new(FailureDomainKind.Nodes, nodes.Named);
 
-    /// <param name="affectedNodes">The nodes for which the device or the witness fails.</param>
+    /// <summary>
+    /// Returns the domain of a fault of a fence device or a witness. If it fails only for some nodes, the fault counts
+    /// as one of those nodes.
+    /// </summary>
     public static FailureDomain ForSharedComponent(NodeSelector affectedNodes) =>
         affectedNodes == NodeSelector.All ? new(FailureDomainKind.SharedPart) : ForNodes(affectedNodes);
 }

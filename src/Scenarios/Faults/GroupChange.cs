@@ -10,7 +10,10 @@ namespace Ocf.Scenarios;
 /// <param name="CloneMax">The new <c>clone-max</c>; zero leaves it unchanged.</param>
 internal sealed record GroupChange(string Id, IReadOnlyList<string>? Members, int CloneMax)
 {
-    /// <summary>The error message with which the simulator and the lab refuse such a change in a normal run.</summary>
+    /// <summary>
+    /// The error message with which the simulator and the lab refuse such a change in a normal run. The checkers assume
+    /// the scenario's original groups, so only <c>ocf real compare</c> accepts a step that changes them.
+    /// </summary>
     public const string UnsupportedMessage =
         "the checkers judge by the groups of the scenario, so only 'ocf real compare' plays 'groups'";
 

@@ -5,22 +5,28 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// The operations that the steps of a scenario can perform on a cluster from outside, and the queries that they need
-/// beyond <see cref="IFacts"/>. The simulator and the lab implement it. The implementation reports what happens to a
-/// machine, and the step reports what the scenario or an operator does. An implementation that cannot perform an
+/// beyond <see cref="IFacts"/>. The simulator and the lab implement it. An implementation that cannot perform an
 /// operation declares so before the run, and is never asked for it.
 /// </summary>
+/// <remarks>
+/// The "cluster process" is a node's Ocf daemon. In the run's timeline, the implementation reports what happens to a
+/// machine, and the step reports what the scenario or an operator does.
+/// </remarks>
 internal interface IFaultInjector
 {
     /// <summary>The links between the nodes, and their current faults.</summary>
     NetworkLinks Cables { get; }
 
+    /// <summary>The state that the operators have requested so far, by which the checkers judge the cluster.</summary>
     OperatorIntent OperatorIntent { get; }
 
+    /// <summary>Changes the cluster file during the run.</summary>
     IClusterEditor Editor { get; }
 
+    /// <summary>The disaster recovery commands of <c>ocf cluster</c>.</summary>
     IRecoveryCommands Recovery { get; }
 
-    /// <summary>Ends the cluster process at once, and nothing else.</summary>
+    /// <summary>Kills the cluster process. The machine and its resources keep running.</summary>
     void Kill(NodeId node, string reason);
 
     /// <summary>Starts the cluster process, if the machine is on and it does not run.</summary>
@@ -29,7 +35,8 @@ internal interface IFaultInjector
     /// <summary>Kills one of the running resource agents at random; does nothing if none is running.</summary>
     void KillAgent(NodeId node);
 
-    /// <param name="keepsUnsynced">Writes that were not synced reach the disk, as with a lucky cache.</param>
+    /// <summary>Switches the machine off at once.</summary>
+    /// <param name="keepsUnsynced">Whether writes that were not synced reach the disk nevertheless.</param>
     void CutPower(NodeId node, string reason, bool keepsUnsynced = false);
 
     /// <summary>The machine boots and starts its cluster process. One that is suspended wakes up.</summary>
@@ -39,16 +46,20 @@ internal interface IFaultInjector
     /// <summary>Freezes the cluster process, as SIGSTOP does.</summary>
     void Pause(NodeId node);
 
+    /// <summary>Ends a <see cref="Pause"/>.</summary>
     void Resume(NodeId node);
 
     /// <summary>Freezes the whole machine.</summary>
     void Suspend(NodeId node);
 
+    /// <summary>Ends a <see cref="Suspend"/>.</summary>
     void Wake(NodeId node);
 
+    /// <summary>Makes the cluster process slow.</summary>
     /// <param name="latency">How long the cluster process needs for each input; null for no time at all.</param>
     void SlowDown(NodeId node, SpanDistribution? latency);
 
+    /// <summary>Makes the node's clock jump by the offset.</summary>
     void SetClock(NodeId node, TimeSpan offset);
 
     /// <summary>Makes the clock gain that many microseconds per second. Returns the previous drift.</summary>
@@ -65,6 +76,7 @@ internal interface IFaultInjector
     /// <param name="kind">Replaced, reinstalled or rolled back.</param>
     void ReplaceDisk(NodeId node, Action onDone, DiskFaultKind kind = DiskFaultKind.Replaced);
 
+    /// <summary>Saves the disk's content, to which <see cref="ReplaceDisk"/> can later roll back.</summary>
     void SnapshotDisk(NodeId node);
 
     /// <summary>Injects a fault into a power switch. Returns an action that ends it.</summary>
@@ -76,7 +88,9 @@ internal interface IFaultInjector
     /// </summary>
     Action BreakWitness(WitnessFault fault);
 
-    /// <summary>Performs an act at the other sites of the arbitrated tickets. Returns an action that ends it.</summary>
+    /// <summary>
+    /// Makes the other sites, which compete with this cluster for tickets, do something. Returns an action that ends it.
+    /// </summary>
     Action ActAtOtherSites(OtherSiteAction act);
 
     /// <summary>Starts a copy of the cluster. Returns an action that switches it off.</summary>
@@ -88,22 +102,25 @@ internal interface IFaultInjector
     /// <summary>Injects a fault into the copies of a database on those nodes. Returns an action that ends it.</summary>
     Action BreakDatabase(NodeSet nodes, int resource, DatabaseFault fault);
 
-    /// <param name="goal">Null to cancel.</param>
+    /// <summary>Asks for an operation on a replicated database, as an operator would.</summary>
+    /// <param name="goal">What the operation is to achieve; null to cancel it.</param>
     void SetDatabaseGoal(int resource, DatabaseGoal? goal);
 
-    /// <summary>The resource itself ends, whatever its agent believes.</summary>
+    /// <summary>Makes the resource itself crash on the node, whatever its agent believes.</summary>
     void EndResource(NodeId node, int resource);
 
+    /// <summary>Starts adding a node, removing a node, or rotating the cluster key.</summary>
     /// <param name="node">The node to add or remove, or the node at which to request a key rotation.</param>
     void RunProcedure(Changes.ProcedureKind procedure, NodeId node);
 
     void CancelProcedure(NodeId node);
 
+    /// <summary>Acts on an instance of a resource by hand, bypassing the cluster.</summary>
     void RunManualAction(NodeId node, int resource, ManualAction action);
 
     /// <summary>Sends an operator's command to a node that can accept it.</summary>
     /// <param name="subject">Index of the resource or group, for the commands about one.</param>
-    /// <param name="lifetime">Of a move or ban; zero for none.</param>
+    /// <param name="lifetime">How long a move or a ban lasts; zero for no limit.</param>
     void SendCommand(OperatorAction action, NodeId node, int subject, TimeSpan lifetime = default);
 
     /// <summary>

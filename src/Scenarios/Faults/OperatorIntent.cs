@@ -6,8 +6,12 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// Records the state that operators have requested by their commands so far, whether or not the cluster has applied
-/// them. The checkers of both the simulator and the lab judge by it.
+/// them. The checkers of both the simulator and the lab compare the cluster's behaviour with this state.
 /// </summary>
+/// <remarks>
+/// A setting is what a pair of opposite commands switches, such as whether n1 is in standby. If the two commands are in
+/// progress at once through different nodes, either may take effect last, and the setting is then called uncertain.
+/// </remarks>
 internal sealed class OperatorIntent(ClusterConfiguration cluster)
 {
     // With colocations or clones, the standby of any single node can affect what runs.
@@ -17,8 +21,7 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
     // By group: whether the commands so far leave it started and managed.
     private readonly bool[] _shouldRun = [.. cluster.Groups.Select(each => each.Started && each.IsLookedAfter)];
 
-    // The settings whose outcome is unknown, because two opposite commands were in progress at once. The keys are those
-    // of GetSettingKey.
+    // The keys (see GetSettingKey) of the uncertain settings.
     private readonly HashSet<(OperatorAction Kind, int Subject)> _uncertainSettings = [];
 
     // By group: the nodes from which it may be banned, and those from which it certainly is.
@@ -31,13 +34,13 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
     // The enable and manage commands, each with a function that tells whether it is still pending.
     private readonly List<(int Group, Func<bool> IsPending)> _enableCommands = [];
 
-    // The result of applying all commands so far, in order. Its "emptied" nodes are those in standby or locked.
+    // The result of applying all commands so far, in order. _state.Emptied holds the nodes in standby or locked.
     private OperatorState _state = OperatorState.Initial;
 
     // The nodes that have been in standby, locked or in maintenance at any time.
     private NodeSet _everStandby;
 
-    /// <summary>The ticket of each grant whose step has not ended.</summary>
+    /// <summary>The ids of the tickets that a scenario step is still granting, with one entry per such step.</summary>
     public List<string> PendingGrants { get; } = [];
 
     /// <summary>
@@ -47,8 +50,10 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
     public static (OperatorAction Kind, int Subject) GetSettingKey(OperatorAction action, NodeId node, int subject)
     {
         var kind = OperatorActionKind.Of(action == OperatorAction.Ban ? OperatorAction.Move : action);
-        // A command and its opposite have the same Undoes, so it identifies the setting.
-        return (kind.Undoes, kind.Subject == OperatorSubject.Node ? node.Index : subject);
+        // Undoes names the same action for a command and its opposite: Standby, for both standby and unstandby.
+        var settingAction = kind.Undoes;
+        var subjectIndex = kind.Subject == OperatorSubject.Node ? node.Index : subject;
+        return (settingAction, subjectIndex);
     }
 
     /// <summary>Records a command. Its subject is the index of a group, unless the command is about the node.</summary>
@@ -74,6 +79,7 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
         }
         else if (action == OperatorAction.Unmove)
         {
+            // An unmove lifts all bans of the group. But a ban that it races may still take effect afterwards.
             if (!racesEarlierCommand) _possiblyBanned[subject] = NodeSet.Empty;
             _surelyBanned[subject] = NodeSet.Empty;
         }
@@ -88,7 +94,10 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
 
     public bool IsInMaintenance(NodeId node) => _state.Maintenance.Contains(node);
 
-    /// <summary>An <c>enable</c> or <c>manage</c> is pending until it is answered with "done", or superseded.</summary>
+    /// <summary>
+    /// Records an <c>enable</c> or <c>manage</c> command, which is pending until it is answered with "done", or
+    /// superseded.
+    /// </summary>
     public void RecordEnable(int group, Func<bool> isPending) => _enableCommands.Add((group, isPending));
 
     public bool IsEnablePending(int group) => _enableCommands.Exists(each => each.Group == group && each.IsPending());
@@ -97,25 +106,31 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
     public bool IsUnmanagedOn(int group, NodeId node) =>
         !_state.IsManaged(cluster.Groups[group]) || IsInMaintenance(node);
 
-    /// <summary>Returns whether the last commands leave the group started, but an earlier one may undo them.</summary>
+    /// <summary>
+    /// Returns whether the commands, in the order given, leave the group started and managed, but a racing
+    /// <c>disable</c> or <c>unmanage</c> may have taken effect last.
+    /// </summary>
     public bool IsUncertainWhetherToRun(int group) => _shouldRun[group] && !ShouldRun(group);
 
     public bool IsStandby(NodeId node) => _state.Emptied.Contains(node);
 
-    /// <summary>
-    /// Returns whether the node may be in standby, in maintenance or locked. A standby that was undone still counts in
-    /// two cases. In a two-node cluster, each half may act alone, and so miss the command that undid it. And with
-    /// clones or colocations, every single node matters, so it would show if that command was lost unanswered.
-    /// </summary>
+    /// <summary>Returns whether the node may be in standby, in maintenance or locked.</summary>
     public bool MayBeStandby(NodeId node)
     {
-        if ((_state.Emptied | _state.Maintenance).Contains(node) || HasUncertainSetting(node)) return true;
-        return (cluster.Quorum.TwoNode || _canAnyStandbyAffectPlacement) && _everStandby.Contains(node);
+        var isOutOfService = (_state.Emptied | _state.Maintenance).Contains(node);
+        if (isOutOfService || HasUncertainSetting(node)) return true;
+
+        // A standby that an operator has undone still counts in two cases:
+        // - In a two-node cluster, each node may act alone, and so miss the unstandby.
+        // - An unstandby may be lost without an answer. With clones or colocations, the one node that then stays in
+        //   standby is enough to change what runs.
+        var undoneStandbyCounts = cluster.Quorum.TwoNode || _canAnyStandbyAffectPlacement;
+        return undoneStandbyCounts && _everStandby.Contains(node);
     }
 
     private bool HasUncertainSetting(NodeId node) =>
         _uncertainSettings.Contains((OperatorAction.Standby, node.Index))
-            || _uncertainSettings.Contains((OperatorAction.Maintenance, node.Index))
+        || _uncertainSettings.Contains((OperatorAction.Maintenance, node.Index))
         || _uncertainSettings.Contains((OperatorAction.Lock, node.Index));
 
     /// <summary>Returns whether the group is certainly meant to be started and managed.</summary>

@@ -29,7 +29,10 @@ internal static class ResourceAliases
 
     private static readonly string[] Suffixes = [RenamedSuffix, RegroupedSuffix, ReplacedSuffix];
 
-    /// <summary>Returns the scenario's original id for an id from any revision of the cluster file.</summary>
+    /// <summary>
+    /// Returns the scenario's original id for an id from any revision of the cluster file, such as <c>web</c> for
+    /// <c>web-renamed</c>. An id that exists in <paramref name="cluster"/> is returned unchanged.
+    /// </summary>
     public static string GetOriginalId(string id, ClusterConfiguration cluster)
     {
         if (cluster.FindGroupWith(id) >= 0) return id;
@@ -42,14 +45,14 @@ internal static class ResourceAliases
         resource.Agent.EndsWith(ReplacedSuffix, StringComparison.Ordinal)
             ? resource.Agent[..^ReplacedSuffix.Length] : resource.Agent;
 
-    /// <summary>Returns the id that a resource or group of the scenario has in that file.</summary>
+    /// <summary>Returns the id that a resource or group of the scenario has in <paramref name="file"/>.</summary>
     public static string FindCurrentId(ClusterConfiguration file, string id) => file.FindGroupWith(id) >= 0
         ? id
         : Suffixes.Select(each => id + each).FirstOrDefault(each => file.FindGroupWith(each) >= 0, id);
 
     /// <summary>
-    /// Returns the id that a group of the scenario has in that file. For a primitive that has joined a new group, it is
-    /// that group's id.
+    /// Returns the id that a group of the scenario has in <paramref name="file"/>. For a primitive that has joined a
+    /// new group, returns the id of the new group.
     /// </summary>
     public static string FindCurrentGroupId(ClusterConfiguration file, string id)
     {

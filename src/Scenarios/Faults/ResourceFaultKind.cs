@@ -1,6 +1,8 @@
 namespace Ocf.Scenarios;
 
-/// <summary>What a resource or its agent does wrong.</summary>
+/// <summary>
+/// What a resource or its agent does wrong in a scenario. "The code" below is the exit code that the fault specifies.
+/// </summary>
 public enum ResourceFaultKind
 {
     /// <summary>The action fails: the agent exits with the code, and the resource stays as it was.</summary>

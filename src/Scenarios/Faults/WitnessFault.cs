@@ -31,6 +31,10 @@ internal enum WitnessFaultKind
 internal sealed record WitnessFault(
     WitnessFaultKind Kind, string Name = "", NodeSet? AffectedNodes = null, SpanDistribution? Delay = null)
 {
+    /// <summary>
+    /// Whether the fault affects the named witness when <paramref name="node"/> uses it. If no node is given, only a
+    /// fault that affects all nodes counts.
+    /// </summary>
     public bool Affects(string name, NodeId? node = null)
     {
         if (Name != "" && Name != name) return false;

@@ -72,7 +72,7 @@ public static class GroupHistoryReader
 
     /// <summary>
     /// Reorders the entries so that each message is sent before it is delivered, keeping the order within each process.
-    /// <paramref name="unsent"/> begins with all messages, and loses each one as its send is put in order.
+    /// <paramref name="unsent"/> starts with the names of all messages. A name is removed once its send is output.
     /// </summary>
     private static List<GroupEntry> SortSendsBeforeDeliveries(List<GroupEntry> entries, HashSet<string> unsent)
     {

@@ -93,6 +93,7 @@ public sealed class GroupJudge(params IReadOnlyList<GroupRule> except)
             earlierView.DepartedMembers.Add(process);
         }
 
+        // Together is the transitional set: the members that come from the same previous view as this process.
         view.Installations.Add((process, process.View, entry.Together));
         process.View = view;
         process.IsViewEnding = false;
@@ -118,12 +119,16 @@ public sealed class GroupJudge(params IReadOnlyList<GroupRule> except)
         if (isFirstDelivery) view.Messages.Add(message);
         process.RecordDelivery(message);
         message.DeliveredIn?.Receivers.Add(process);
+
+        // The delivery levels are ordered by strength. From Agreed on, all processes deliver in the same order.
         if (message.Level >= GroupLevel.Agreed)
         {
             // The first process to reach a position defines the agreed order there.
             if (process.AgreedMessageCount == view.AgreedOrder.Count) view.AgreedOrder.Add(message);
             process.AgreedMessageCount++;
         }
+
+        // A Safe message must reach every member, unless it is delivered after the view's end was announced.
         if (message.Level >= GroupLevel.Safe && !process.IsViewEnding) view.SafeMessages.Add(message);
     }
 

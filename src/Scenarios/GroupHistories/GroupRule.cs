@@ -2,10 +2,11 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// A property of group communication (paper 4.3.3), following the survey of Chockler, Keidar and Vitenberg.
-/// <c>GroupJudge</c> passes each event to the matching callback before it applies the event. The callback returns a
-/// sentence that describes the violation, or null.
+/// <c>GroupJudge</c> passes each event of a history to the matching callback before it applies the event. The callback
+/// returns a sentence that describes the violation, or null if the rule holds.
 /// </summary>
 /// <param name="Id">The name of the rule in reports and commands.</param>
+/// <param name="Sentence">What the rule demands, in words.</param>
 public sealed record GroupRule(string Id, string Sentence)
 {
     internal Func<TrackedProcess, TrackedView, GroupViewEntry, string?> OnView { get; init; } = (_, _, _) => null;

@@ -4,8 +4,9 @@ namespace Ocf.Scenarios;
 /// <remarks>
 /// Each handler returns a description of the violation, or null. <c>OnDelivered</c> runs before a delivery is recorded,
 /// and finds messages that arrive out of order. <c>OnViewFinished</c> finds messages that were skipped. A message's
-/// <c>Number</c> is its sequence number at its sender. A vector clock holds one such number for each sender, and
-/// <c>Raise</c> keeps the higher of the old and the new number.
+/// <c>Number</c> is its sequence number at its sender, and its <c>Level</c> is the order that it demands: FIFO, causal
+/// or agreed (total). Each level includes the weaker ones. A vector clock holds one sequence number for each sender,
+/// and <c>Raise</c> keeps the higher of the old and the new number. In the texts, "is told" means "receives".
 /// </remarks>
 internal static class OrderRules
 {
@@ -22,8 +23,8 @@ internal static class OrderRules
 
     public static GroupRule Causal { get; } = new("causal", "a message arrives after all that its sender knew")
     {
-        // CausalDependencies covers all messages on which the process's earlier deliveries depend. A message that it
-        // covers should have been delivered before those.
+        // CausalDependencies holds, for each sender, the last message on which the process's earlier deliveries depend.
+        // A message up to that number comes too late: it should have been delivered before its dependents.
         OnDelivered = (process, message) =>
             message.Level >= GroupLevel.Causal && message.Number <= process.CausalDependencies[message.Sender]
                 ? $"{process} is told {message} after a message that depends on it"
@@ -32,6 +33,7 @@ internal static class OrderRules
             FindGap(view, GroupLevel.Causal, static (required, message) => required.Raise(message.CausalPast)),
     };
 
+    // All processes receive agreed messages in the same order, and none skips a message and receives a later one.
     public static GroupRule TotalOrder { get; } = new(
         "total-order", "agreed messages arrive in one order, and nobody misses one that has another behind it")
     {

@@ -1,14 +1,18 @@
 namespace Ocf.Scenarios;
 
-/// <summary>The state that <c>GroupJudge</c> tracks for one message.</summary>
+/// <summary>
+/// Records the sending and the deliveries of one message of a process group. <c>GroupJudge</c> uses it to check the
+/// group's guarantees of order and delivery.
+/// </summary>
 /// <param name="number">The message's sequence number at its sender.</param>
 /// <param name="causalPast">
 /// For each process, the number of its last message that the sender knew of when it sent this one.
 /// </param>
 internal sealed class TrackedMessage(GroupSentEntry sent, TrackedProcess sender, int number, VectorClock causalPast)
 {
-    // One bit per process, set once the message was delivered to that process. C# masks the shift count of a ulong to
-    // six bits, so shifting by the process index selects the bit within its word.
+    private const int BitsPerWord = 64;
+
+    // One bit per process, set once the message was delivered to that process.
     private ulong[] _receiverBits = [];
 
     public string Name => sent.Message;
@@ -32,16 +36,22 @@ internal sealed class TrackedMessage(GroupSentEntry sent, TrackedProcess sender,
     /// <summary>The first process to which the message was delivered.</summary>
     public TrackedProcess? FirstReceiver { get; private set; }
 
-    public bool WasDeliveredTo(TrackedProcess process) =>
-        process.Index / 64 < _receiverBits.Length && (_receiverBits[process.Index / 64] & 1UL << process.Index) != 0;
+    public bool WasDeliveredTo(TrackedProcess process)
+    {
+        var word = process.Index / BitsPerWord;
+        return word < _receiverBits.Length && (_receiverBits[word] & GetBitMask(process)) != 0;
+    }
 
     public void RecordDelivery(TrackedProcess process)
     {
         DeliveredIn ??= process.View;
         FirstReceiver ??= process;
-        if (process.Index / 64 >= _receiverBits.Length) Array.Resize(ref _receiverBits, process.Index / 64 + 1);
-        _receiverBits[process.Index / 64] |= 1UL << process.Index;
+        var word = process.Index / BitsPerWord;
+        if (word >= _receiverBits.Length) Array.Resize(ref _receiverBits, word + 1);
+        _receiverBits[word] |= GetBitMask(process);
     }
 
     public override string ToString() => $"'{Name}'";
+
+    private static ulong GetBitMask(TrackedProcess process) => 1UL << (process.Index % BitsPerWord);
 }

@@ -1,6 +1,9 @@
 namespace Ocf.Scenarios;
 
-/// <summary>The state that <c>GroupJudge</c> tracks for one process.</summary>
+/// <summary>
+/// The state of one process of a process group, as <c>GroupJudge</c> reconstructs it from a recorded history to check
+/// the delivery guarantees. Each sender's messages are numbered from 1, and a vector clock holds one number per sender.
+/// </summary>
 internal sealed class TrackedProcess(string name, int index)
 {
     // For each sender, the last message that this process knows of, directly or through other messages.
@@ -21,7 +24,7 @@ internal sealed class TrackedProcess(string name, int index)
     /// </summary>
     public bool IsViewEnding { get; set; }
 
-    /// <summary>The number of agreed messages delivered to the process in its current view.</summary>
+    /// <summary>The number of totally ordered ("agreed") messages delivered to it in its current view.</summary>
     public int AgreedMessageCount { get; set; }
 
     /// <summary>
@@ -34,9 +37,11 @@ internal sealed class TrackedProcess(string name, int index)
     /// </summary>
     public VectorClock CausalDependencies { get; } = new();
 
+    /// <summary>Numbers a message that this process sends, and records which messages causally precede it.</summary>
     public TrackedMessage RecordSend(GroupSentEntry sent)
     {
-        var message = new TrackedMessage(sent, this, _causalPast[this] + 1, _causalPast.Copy());
+        var number = _causalPast[this] + 1;
+        var message = new TrackedMessage(sent, this, number, _causalPast.Copy());
         _causalPast.Raise(this, message.Number);
         return message;
     }

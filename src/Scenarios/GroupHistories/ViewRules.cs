@@ -2,10 +2,13 @@ namespace Ocf.Scenarios;
 
 /// <summary>The rules for the views of a group, such as self-inclusion and virtual synchrony.</summary>
 /// <remarks>
-/// Each handler returns a violation, or null. <c>OnView</c> runs when a process installs a view. It receives the
-/// process, whose <c>View</c> is still the previous one, the view as the history has shown it so far, and the history's
-/// entry. The view's <c>Installations</c> list the processes that installed it earlier. A transitional set is the
-/// members that come to the new view from the same previous view as the process. Formatting a process gives its name.
+/// A checker applies these rules to the recorded history of a process group. Each handler returns a violation, or null.
+/// <c>OnView</c> runs when a process installs a view, and has three arguments:
+/// <list type="bullet">
+/// <item><c>process</c>: the process, whose <c>View</c> is still the previous one. It formats as its name.</item>
+/// <item><c>view</c>: the new view, whose <c>Installations</c> list the processes that installed it earlier.</item>
+/// <item><c>entry</c>: the history's record of what this process was notified of.</item>
+/// </list>
 /// </remarks>
 internal static class ViewRules
 {
@@ -42,7 +45,10 @@ internal static class ViewRules
     {
         OnView = (process, view, entry) =>
         {
+            // The transitional set lists the members that come to the new view from the same previous view as the
+            // process. It is null if the process was given none.
             var transitionalSet = entry.Together;
+
             // A member of the transitional set must be in the new view and, unless it is the process itself, in the
             // previous one.
             bool WasInPreviousView(string name) => process.View?.Members.Contains(name) == true;
@@ -50,6 +56,8 @@ internal static class ViewRules
                 !view.Members.Contains(name) || (name != $"{process}" && !WasInPreviousView(name)));
             if (wronglyListed is not null)
                 return $"{process} is told that {wronglyListed} comes to {view} with it, and it was not in both views";
+
+            // Two processes must list each other exactly if they come from the same view.
             foreach (var (other, previousView, otherTransitionalSet) in view.Installations)
             {
                 var comeFromSameView = previousView is not null && previousView == process.View;
@@ -75,7 +83,8 @@ internal static class ViewRules
         {
             if (process.View is not { } previousView) return null;
 
-            // Compare with the first process that made the same transition. All others were compared with it too.
+            // Compare with the first process that came from the same previous view (Last). All later ones were compared
+            // with that process too.
             var other = view.Installations.Find(arrival => arrival.Last == previousView).Process;
             if (other is null) return null;
 

@@ -7,6 +7,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 public interface ISequentialModel
 {
+    /// <summary>The state before any operation.</summary>
     int Initial { get; }
 
     /// <summary>

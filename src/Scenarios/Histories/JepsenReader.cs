@@ -10,11 +10,16 @@ public sealed record HistoryRead(History? History, string Error);
 /// those of Jepsen's fault injector (the nemesis), are skipped, and so are unneeded fields. Malformed content yields an
 /// error message, never an exception.
 /// </summary>
+/// <remarks>
+/// A history lists the operations of clients, each as an invocation and a completion. A line looks like this, where
+/// <c>f</c> is the function: <c>{"process": 1, "type": "invoke", "f": "write", "value": 3}</c>.
+/// </remarks>
 public static class JepsenReader
 {
     /// <summary>A checker could not get through a longer history.</summary>
     private const int MaxLines = 10_000_000;
 
+    /// <summary>Reads a history, and checks that the model supports each of its operations.</summary>
     /// <param name="fileName">The file name to show in error messages.</param>
     public static HistoryRead Read(TextReader lines, string fileName, SequentialModelKind model)
     {
@@ -88,8 +93,9 @@ public static class JepsenReader
             : null;
 
     /// <summary>
-    /// If the value is a <c>[key, value]</c> pair, returns the key and leaves the inner value. Otherwise returns an
-    /// empty key. The value of <c>cas</c> is itself a pair, so it has a key only if the pair is nested.
+    /// If the value is a <c>[key, value]</c> pair, returns the key and replaces the value by the inner one. Otherwise
+    /// returns an empty key. The value of <c>cas</c> (compare-and-set) is itself a pair: <c>[old, new]</c> has no key,
+    /// whereas <c>[key, [old, new]]</c> has one.
     /// </summary>
     private static string ExtractKey(string function, ref HistoryValue value)
     {

@@ -69,9 +69,10 @@ public sealed class PromiseJudge
                 _checkers.Add((invariant, checker, expect.Promises.Contains(invariant)));
     }
 
+    /// <summary>Whether some invariant has a violation that no excuse covers.</summary>
     public bool AnyFailed { get; private set; }
 
-    /// <inheritdoc cref="ClaimJudge.LivenessFailures"/>
+    /// <summary>The number of liveness invariants that have a violation which no excuse covers.</summary>
     internal int LivenessFailures { get; private set; }
 
     /// <summary>
@@ -82,8 +83,9 @@ public sealed class PromiseJudge
     {
         foreach (var excuse in _testbed.Excuses)
         {
+            var coversFault = excuse.Fault(fault);
             // Where is an optional condition on the cluster. Without one, the excuse applies to every cluster.
-            var applies = excuse.Fault(fault) && excuse.Where?.Invoke(_truth.Cluster) != false;
+            var applies = coversFault && excuse.Where?.Invoke(_truth.Cluster) != false;
             if (!applies || excuse.Name == _exemptions.DisabledExemption) continue;
             _activeExcuses.RemoveAll(each => ReferenceEquals(each.Excuse, excuse));
             _activeExcuses.Add((excuse, _truth.Now));
@@ -114,9 +116,10 @@ public sealed class PromiseJudge
     /// </summary>
     private void RemoveEndedExcuses()
     {
+        // ReplicaLag.IsDamaged records that an undetectable fault has damaged the data; see RecordViolation.
         for (var i = _activeExcuses.Count - 1; i >= 0 && !_exemptions.ReplicaLag.IsDamaged; i--)
         {
-            // The horizon is a time: the cluster has settled after everything that happened before it.
+            // FullyHealthyHorizon is a point in time. The cluster has settled after every fault before that time.
             var haveAllSettled = _activeExcuses[i].Since < _exemptions.Settling.FullyHealthyHorizon;
             if (haveAllSettled && _activeExcuses[i].Excuse.IsRepaired?.Invoke(_truth) == true)
                 _activeExcuses.RemoveAt(i);
@@ -167,6 +170,7 @@ public sealed class PromiseJudge
             // The deadline counts from the later of the last boot and the last time that this checker was satisfied.
             var satisfiedAt = _lastSatisfiedAt.GetValueOrDefault(checker, _lastBootEndedAt);
             var waitingSince = satisfiedAt > _lastBootEndedAt ? satisfiedAt : _lastBootEndedAt;
+            // The cluster gets its fencing timeout on top of ConvergenceBound, so that time does not count as waiting.
             var waited = sinceLastFault - waitingSince - _truth.Cluster.Properties.FencingTimeout;
             if (isEnabled && waited > ConvergenceBound && checker.Overdue(waited) is { } missing)
                 RecordViolation(invariant, missing);
@@ -215,7 +219,9 @@ public sealed class PromiseJudge
     internal bool MayHaveFalseStatus =>
         _excuseByInvariant.Count > 0 || _activeExcuses.Exists(each => AppliesNow(each.Excuse));
 
-    /// <summary>Returns whether the invariant has a violation that no excuse covers.</summary>
+    /// <summary>
+    /// Returns whether the invariant has a violation that no excuse covers. <c>IsBeyondBudget</c> marks an excused one.
+    /// </summary>
     internal bool HasViolation(Promise invariant) =>
         _violations.GetValueOrDefault(invariant.Id) is { IsBeyondBudget: false };
 
@@ -315,6 +321,7 @@ public sealed class PromiseJudge
     /// <summary>Returns whether the excuse's further condition holds now; true if it has none.</summary>
     private bool AppliesNow(Excuse excuse) => excuse.AppliesWhen?.Invoke(_truth) != false;
 
+    /// <summary>Records and reports an invariant's first violation, and whether an excuse covers it.</summary>
     private void RecordViolation(Promise invariant, string violationMessage)
     {
         if (_violations.ContainsKey(invariant.Id)) return;
@@ -322,16 +329,20 @@ public sealed class PromiseJudge
         var isExcused = _excuseByInvariant.ContainsKey(invariant.Id);
 
         // An exemption is "refused" if it would cover the violation, but the scenario has 'no-exemptions'. The report
-        // names it. Whether refused or not, an excuse means that the undetectable fault has damaged the data.
+        // names the refused exemption.
         var refusedExcuse = _expectations.WithoutExemptions.Contains(invariant) ? FindExcuse(invariant) : null;
+
+        // If an excuse matches the violation, even a refused one, then its undetectable fault has damaged the data.
         _exemptions.ReplicaLag.IsDamaged |= isExcused || refusedExcuse is not null;
         AnyFailed |= !isExcused;
         if (!isExcused && invariant.Kind == FailureKind.Liveness) LivenessFailures++;
         var refusedExemption = refusedExcuse ?? _exemptions.GetRefusedExemption(invariant.Id);
-        _violations[invariant.Id] =
-            new Violation(
-                invariant.Kind, new TimeSpan(_truth.Now), violationMessage,
-                isExcused) { RefusedExemption = refusedExemption };
+        var now = new TimeSpan(_truth.Now);
+        _violations[invariant.Id] = new Violation(invariant.Kind, now, violationMessage, isExcused)
+        {
+            RefusedExemption = refusedExemption,
+        };
+
         var remark = "";
         if (isExcused) remark = ", which no cluster could keep under these faults";
         else if (refusedExemption is not null) remark = $", which the exemption {refusedExemption} would excuse";

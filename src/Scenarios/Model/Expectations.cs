@@ -1,7 +1,7 @@
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// What a scenario claims: the standing invariants, its own claims, and bounds on numbers over all seeds.
+/// What a scenario demands: the general invariants, its own claims, and limits on metrics over all seeds.
 /// </summary>
 /// <param name="Promises">The invariants to check: the default ones, unless the scenario lists its own.</param>
 public sealed record Expectations(
@@ -48,6 +48,8 @@ public enum ClaimKind
 
 /// <summary>One claim of a scenario.</summary>
 /// <param name="Id">Its id, or one made from its kind and line; unique in the scenario.</param>
+/// <param name="That">The condition that is claimed.</param>
+/// <param name="Line">The claim's line in the scenario file.</param>
 /// <param name="After">For <see cref="ClaimKind.Eventually"/> and <see cref="ClaimKind.Recovers"/>: index of the step
 /// that starts the clock, -1 for the start.</param>
 /// <param name="Within">For the same kinds: how long after that it must have become true.</param>
@@ -81,8 +83,8 @@ public sealed record Window(WindowEdge? From, WindowEdge? Until, int During, int
     public static Window Whole { get; } = new(From: null, Until: null, During: -1, Outside: -1);
 }
 
-/// <summary>A time since the start, or the moment in which a step runs.</summary>
-/// <param name="Step">Its index, or -1 for a time.</param>
+/// <summary>When a <see cref="Window"/> opens or closes: at a time since the start, or when a step runs.</summary>
+/// <param name="Step">The index of the step, or -1 if the edge is at <paramref name="Time"/>.</param>
 public sealed record WindowEdge(TimeSpan Time, int Step);
 
 /// <summary>A bound on a number that every run measures, taken over all seeds.</summary>

@@ -59,7 +59,10 @@ public sealed record Scenario(
     /// <summary>The newest protocol level of a node before its upgrade and after it, if the file names them.</summary>
     internal LevelRange? ProtocolLevels { get; init; }
 
-    /// <summary>The cluster at another site of the arbitrated tickets; null if models stand for all of them.</summary>
+    /// <summary>
+    /// In a scenario with tickets, the cluster that is simulated in full at another site. Null if all other sites are
+    /// represented by simple models.
+    /// </summary>
     internal ClusterParts? OtherCluster { get; init; }
 
     /// <summary>For a run of the swarm, the indices of its features in <see cref="Testbed.Features"/>.</summary>
@@ -68,6 +71,7 @@ public sealed record Scenario(
     /// <summary>For a run with a generated cluster, the file that its seed generated.</summary>
     internal YamlMapping? GeneratedFile { get; init; }
 
+    /// <summary>Generates the scenario for a seed; null if the file defines the cluster.</summary>
     internal Func<ulong, Scenario>? Generator { get; init; }
 
     /// <summary>

@@ -1,6 +1,10 @@
 namespace Ocf.Scenarios;
 
 /// <summary>A set of clients that use a service of the cluster or send commands to a component.</summary>
+/// <remarks>
+/// <c>Clients</c> is the number of clients, and <c>Keys</c> the number of keys that they use, or zero for a kind of
+/// workload without keys. The clients begin at <c>From</c>. <c>Line</c> is the workload's line in the scenario file.
+/// </remarks>
 /// <param name="Via">The resource, or the group, as the scenario names it; empty for clients of a component.</param>
 /// <param name="Resources">
 /// Indices of the resources that make up the service: it answers on a node where all of them are active.

@@ -4,15 +4,18 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// Runs the steps of a scenario when their triggers fire (see <see cref="Trigger"/> and <see cref="Repeat"/>), in the
-/// simulator or the lab. A step is armed when the previous one has run, or by its own start time. It then waits for its
-/// condition and delay, fires once for each repetition, and is finished when its last execution has ended. Each step
-/// has its own stream of random numbers.
+/// simulator or the lab. Each step has its own stream of random numbers.
 /// </summary>
 /// <remarks>
-/// The methods follow that sequence: <c>Arm</c>, <c>FireWhenTrue</c>, <c>FireAfterDelay</c>, <c>Fire</c>, <c>Run</c>
-/// and <c>Finish</c>. Normally the next step is armed when this one first fires. A verb that "holds up" the scenario,
-/// such as <c>rolling</c>, arms it only when it finishes. <c>Repeat.During</c> is the index of the step during which
-/// this one repeats, or -1.
+/// A step passes through these stages:
+/// <list type="number">
+/// <item><c>Arm</c>: the previous step activates it. A step with its own start time is scheduled instead.</item>
+/// <item><c>FireWhenTrue</c> and <c>FireAfterDelay</c>: it waits for its condition, and then for its delay.</item>
+/// <item><c>Fire</c>: one repetition is due. Unless chance skips it, <c>Run</c> starts an execution of the verb.</item>
+/// <item><c>Finish</c>: the last execution has ended.</item>
+/// </list>
+/// Normally a step arms the next step when it first fires. A step whose verb "holds up" the scenario, such as
+/// <c>rolling</c>, arms the next step only when it finishes.
 /// </remarks>
 internal sealed class StepDriver
 {
@@ -31,6 +34,7 @@ internal sealed class StepDriver
     /// <summary>The last time at which a step started or ended.</summary>
     public TimeSpan LastActivity { get; private set; }
 
+    /// <summary>Whether every step has finished, and none has yet to bring nodes back.</summary>
     public bool AllDone
     {
         get
@@ -53,7 +57,7 @@ internal sealed class StepDriver
     private static bool IsRepeatingOnTimer(StepState step) =>
         step is { FireCount: > 0, IsDone: false, Step.Repeat.Every: not null };
 
-    /// <summary>The first step that still waits, and so holds up the rest of the scenario.</summary>
+    /// <summary>The first step that is still executing a verb that holds up the scenario; null for none.</summary>
     public Step? BlockingStep =>
         Array.Find(_steps, step => step is { ActiveExecutions: > 0, Step.Verb.Kind.HoldsUp: true })?.Step;
 
@@ -67,6 +71,7 @@ internal sealed class StepDriver
     {
         foreach (var state in _steps)
         {
+            // 'at' fires the step at a fixed time. 'from' and 'until' bound the time in which it may fire.
             var trigger = state.Step.Trigger;
             if (trigger.At is { } at) Schedule(state, at, () => Fire(state));
             if (trigger is { From: { } from, When: { } when }) Schedule(state, from, () => FireWhenTrue(state, when));
@@ -123,6 +128,7 @@ internal sealed class StepDriver
         state.IsExpired = true;
         if (state.ActiveExecutions > 0 || state.IsDone) return;
         Finish(state);
+        // A step that never fired has not armed its successor yet.
         if (state.FireCount == 0) Arm(state.Step.Index + 1);
     }
 
@@ -135,6 +141,7 @@ internal sealed class StepDriver
     {
         if (state.IsDone || state.IsExpired) return;
         var repeat = state.Step.Repeat;
+        // During is the index of the enclosing step, for whose duration this step repeats; -1 if there is none.
         var hasEnclosingStepEnded = repeat is { During: >= 0 } && _steps[repeat.During].IsDone;
         if (hasEnclosingStepEnded)
         {

@@ -1,6 +1,6 @@
 namespace Ocf.Scenarios;
 
-/// <summary>The progress of one step during a run.</summary>
+/// <summary>The progress of one step of a scenario during a run. A step that repeats has several executions.</summary>
 internal sealed class StepState(Step step, RandomSource random)
 {
     public Step Step { get; } = step;
@@ -19,7 +19,7 @@ internal sealed class StepState(Step step, RandomSource random)
     /// <summary>Whether no further execution will start.</summary>
     public bool IsLastExecution { get; set; }
 
-    /// <summary>The time of <see cref="Trigger.Until"/> has come.</summary>
+    /// <summary>Whether the time of <see cref="Trigger.Until"/> has come, so that no execution starts.</summary>
     public bool IsExpired { get; set; }
 
     public bool IsDone { get; set; }
@@ -28,6 +28,7 @@ internal sealed class StepState(Step step, RandomSource random)
     /// Whether the step has no trigger of its own, and instead repeats while another step is in progress.
     /// </summary>
     public bool RepeatsDuringAnotherStep =>
+        // During is the index of the other step, and negative if there is none.
         Step is { Repeat.During: >= 0, Trigger: { At: null, When: null } }
         && Step.Trigger.After == SpanDistribution.Zero;
 }

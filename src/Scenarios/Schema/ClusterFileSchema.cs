@@ -51,6 +51,7 @@ public static class ClusterFileSchema
         foreach (var (_, value) in schema) AllowBooleanSpellings(value);
         if (schema["type"] is not JsonValue type || $"{type}" != "boolean") return;
         schema["type"] = new JsonArray("boolean", "string", "integer");
+        // The pattern restricts only strings, and the bounds restrict only integers.
         schema["pattern"] = FlagPattern;
         schema["minimum"] = 0;
         schema["maximum"] = 1;

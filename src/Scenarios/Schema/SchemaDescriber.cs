@@ -4,8 +4,8 @@ using System.Text.Json;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Describes in words which values a schema element accepts and what it means. Also queues each definition that a
-/// description links to, so that it gets documented too.
+/// Writes the Markdown for the reference page of the scenario file: which values an element of the JSON schema accepts,
+/// and what the element means. Also queues each definition that a description links to, so that it gets documented too.
 /// </summary>
 internal sealed class SchemaDescriber(JsonElement root)
 {
@@ -30,7 +30,10 @@ internal sealed class SchemaDescriber(JsonElement root)
     }
 
     /// <summary>Returns the description of an element, with its default and examples.</summary>
-    /// <param name="isVerb">True to omit the examples, because those of a verb are printed below its table.</param>
+    /// <param name="isVerb">
+    /// Whether the element is a verb, that is, a kind of scenario step. Its examples are then omitted, because the page
+    /// prints them separately.
+    /// </param>
     public string DescribeMeaning(JsonElement element, bool isVerb = false)
     {
         var meaning = GetStringProperty(element, "description") ?? GetReferencedDescription(element);

@@ -3,13 +3,13 @@ using Ocf.Configuration;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Exempts some invariants under a fault that no cluster can tolerate, because it gives the nodes false information
-/// that they cannot detect. Violating such an invariant is then beyond the fault budget and is no failure, unless the
-/// scenario names the invariant.
+/// Exempts some invariants when a scenario injects a fault that no cluster can tolerate. Such a fault gives the nodes
+/// false information that they cannot detect. A violation of an exempted invariant then fails the run only if the
+/// scenario names that invariant.
 /// </summary>
 /// <param name="Lie">Describes the false information, and why no node can detect it.</param>
-/// <param name="Fault">Tests whether the verb of a step is this fault.</param>
-/// <param name="Excuses">Tests whether an invariant depends on the falsified information.</param>
+/// <param name="Fault">Returns whether the verb of a step injects this fault.</param>
+/// <param name="Excuses">Returns whether an invariant is exempted, because it depends on that information.</param>
 public sealed record Excuse(string Lie, Predicate<Verb> Fault, Predicate<Promise> Excuses)
 {
     /// <summary>The name of the exemption in reports.</summary>

@@ -3,7 +3,7 @@ namespace Ocf.Scenarios;
 /// <summary>Measures one metric in one run.</summary>
 public interface IMeter
 {
-    /// <summary>Samples the cluster. Called after a change.</summary>
+    /// <summary>Takes a sample of the cluster's state. Called after each change of that state.</summary>
     void Look();
 
     /// <summary>
@@ -13,8 +13,9 @@ public interface IMeter
     IReadOnlyList<long>? Finish();
 
     /// <summary>
-    /// Returns the values against which limits are checked, with <see cref="OpenOutage.Duration"/> for each outage that
-    /// has not ended. Returns null if limits use the values of <see cref="Finish"/>.
+    /// Returns the values against which a scenario's limits on this metric are checked. They include the value
+    /// <see cref="OpenOutage.Duration"/> for each outage that has not ended when the run ends. Returns null if the
+    /// limits use the values of <see cref="Finish"/>.
     /// </summary>
     internal IReadOnlyList<long>? FinishForLimits() => null;
 }

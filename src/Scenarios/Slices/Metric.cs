@@ -7,8 +7,8 @@ public enum MetricUnit
     Count,
 }
 
-/// <summary>A number that runs measure and limits may bound.</summary>
-/// <param name="Begin">Makes its meter for one run.</param>
+/// <summary>A number that is measured in each run of a scenario, and that the scenario's limits may bound.</summary>
+/// <param name="Begin">Creates the meter that measures the metric during one run.</param>
 public sealed record Metric(string Name, MetricUnit Unit, string Meaning, Func<ITruth, IMeter> Begin)
 {
     /// <summary>Creates a metric that is computed from the true state when the run ends.</summary>
@@ -17,8 +17,10 @@ public sealed record Metric(string Name, MetricUnit Unit, string Meaning, Func<I
         new(name, unit, meaning, truth => new EndOfRunMeter(truth, measure));
 
     /// <summary>Creates a metric of outage durations that is computed from the true state when the run ends.</summary>
+    /// <param name="measure">Returns the durations to report.</param>
     /// <param name="measureForLimits">
-    /// Returns the same values, with <see cref="OpenOutage.Duration"/> for an outage that has not ended.
+    /// Returns the durations to check against limits. They equal those of <paramref name="measure"/>, except that an
+    /// outage that has not ended counts as <see cref="OpenOutage.Duration"/>.
     /// </param>
     internal static Metric ForOutages(
         string name, string meaning, Func<ITruth, IReadOnlyList<long>?> measure,
@@ -32,6 +34,7 @@ public sealed record Metric(string Name, MetricUnit Unit, string Meaning, Func<I
     {
         public void Look()
         {
+            // This is the call to take a sample, and there is nothing to sample.
         }
 
         public IReadOnlyList<long>? Finish() => measure(truth);

@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// A coverage point: a protocol state or transition that tests should reach. It is observed from outside, through the
-/// events that nodes raise, their requests to power switches and agents, and what is reported about them.
+/// A coverage point: a protocol state or transition that tests should reach. It is unrelated to the probe of a
+/// resource. Tests detect it from outside the nodes, for example by the events that the nodes raise.
 /// </summary>
 /// <param name="name">The component, a colon, and what happens.</param>
 public sealed class Probe(string name)
@@ -12,12 +12,12 @@ public sealed class Probe(string name)
     public string Name { get; } = name;
 
     /// <summary>
-    /// Tests whether an event that the slice observes reaches this probe. Null if the test environment detects the
-    /// probe itself.
+    /// Tests whether an event that a node has raised reaches this probe. Null if the probe is not tied to an event; the
+    /// test environment then detects it by other means, such as the requests to power switches and agents.
     /// </summary>
     public Predicate<Event>? IsReachedBy { get; private init; }
 
-    /// <summary>The type of event that <c>IsReachedBy</c> accepts.</summary>
+    /// <summary>The type of event that <see cref="IsReachedBy"/> accepts; null if there is no such test.</summary>
     public Type? Watches { get; private init; }
 
     /// <summary>Creates a probe that is reached when a component raises a matching event.</summary>

@@ -6,9 +6,9 @@ using Ocf.Plugins;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Combines the slices of all components into the vocabulary with which scenarios are parsed and the invariants and
-/// metrics with which runs are checked. A scenario keeps the testbed that it was parsed with, so a test may add its own
-/// slice to those of <see cref="StandardTestbed"/>.
+/// Combines all <see cref="TestbedSlice"/>s. A slice holds what one component contributes to testing: verbs and facts,
+/// with which scenarios are parsed, and invariants and metrics, with which runs are checked. A scenario keeps the
+/// testbed that it was parsed with, so a test may add its own slice to those of <see cref="StandardTestbed"/>.
 /// </summary>
 public sealed class Testbed
 {
@@ -16,7 +16,7 @@ public sealed class Testbed
     private readonly Dictionary<Probe, int> _probeIndexes = [];
 
     /// <param name="slices">The slices, in the order in which reference pages list them.</param>
-    /// <param name="excuses">Which faults excuse which invariants.</param>
+    /// <param name="excuses">The exemptions, which say which invariants are not demanded after which faults.</param>
     /// <param name="verbs">The standard verbs, to which slices add their own.</param>
     public Testbed(IReadOnlyList<TestbedSlice> slices, IReadOnlyList<Excuse> excuses, VerbList verbs)
     {
@@ -59,13 +59,16 @@ public sealed class Testbed
         Verbs = new VerbList([.. verbs.Kinds, .. slices.SelectMany(slice => slice.Verbs)]);
     }
 
+    /// <summary>The slices from which this testbed was combined.</summary>
     public IReadOnlyList<TestbedSlice> Slices { get; }
 
     /// <summary>The components that are not built into Ocf. Every cluster of this testbed runs them.</summary>
     public IReadOnlyList<ComponentKind> Components { get; }
 
+    /// <summary>The exemptions, which say which invariants are not demanded after which faults.</summary>
     public IReadOnlyList<Excuse> Excuses { get; }
 
+    /// <summary>The named values that a scenario's conditions can test, such as <c>member(n1)</c>.</summary>
     public IReadOnlyList<Fact> Facts { get; }
 
     public IReadOnlyList<Metric> Metrics { get; }
@@ -93,6 +96,7 @@ public sealed class Testbed
     /// <summary>The features from which the swarm generates runs, in this order.</summary>
     internal IReadOnlyList<Feature> Features { get; }
 
+    /// <summary>The actions that a scenario's steps can name: the standard verbs, and those of the slices.</summary>
     public VerbList Verbs { get; }
 
     /// <summary>The same testbed with more slices.</summary>
@@ -115,12 +119,13 @@ public sealed class Testbed
             var excuse = Excuses[i];
             if (!excuse.Fault(fault)) continue;
 
-            // Skip an excuse whose only condition is on the state of the run (AppliesWhen), because the fault alone
-            // does not tell whether it applies.
-            if (excuse is { Where: null, AppliesWhen: not null, IsRepaired: null }) continue;
+            // AppliesWhen and IsRepaired test the state of a run, which is unknown here. If AppliesWhen is the only
+            // condition of an excuse, the fault alone does not tell whether the excuse applies.
+            var dependsOnlyOnRunState = excuse is { Where: null, AppliesWhen: not null, IsRepaired: null };
+            if (dependsOnlyOnRunState) continue;
 
-            // Where limits an excuse to certain clusters.
-            if (excuse.Where is { } appliesTo && (cluster is null || !appliesTo(cluster))) continue;
+            // Skip an excuse that is limited to certain clusters, unless the given cluster is one of them.
+            if (excuse.Where is { } appliesToCluster && (cluster is null || !appliesToCluster(cluster))) continue;
             foreach (var invariant in AllPromises)
             {
                 if (!excuse.Excuses(invariant)) continue;

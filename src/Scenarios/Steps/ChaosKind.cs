@@ -11,7 +11,7 @@ namespace Ocf.Scenarios;
 /// False if the cluster may violate a safety invariant under it (<see cref="Excuse"/>). Such a kind is enabled only if
 /// the scenario names it or sets <c>beyond: true</c>.
 /// </param>
-/// <param name="Is">Whether a verb of a scenario is of this kind.</param>
+/// <param name="Is">Tests whether a given verb of a scenario is a fault of this kind.</param>
 /// <param name="Draw">Generates one such fault.</param>
 public sealed record ChaosKind(
     string Name,
@@ -80,12 +80,18 @@ public enum ChaosNeeds
     /// off.
     /// </summary>
     NoWatchdog,
+
+    /// <summary>At least one resource.</summary>
     Resources,
+
+    /// <summary>At least two networks and two nodes.</summary>
     Networks,
 
     /// <summary>A group that is neither disabled nor unmanaged by the configuration.</summary>
     ManagedGroups,
     Tickets,
+
+    /// <summary>A resource that accepts health reports.</summary>
     HealthReports,
 
     /// <summary>An arbiter or a quorum disk.</summary>

@@ -20,7 +20,8 @@ internal interface IScenarioHost
     IChoices Choices { get; }
 
     /// <summary>
-    /// Keeps the run going while it returns true. Set by a finished step that has yet to bring nodes back.
+    /// A test that keeps the run from ending for as long as it returns true; null for none. A step sets it if the step
+    /// has finished, but has yet to bring nodes back.
     /// </summary>
     Func<bool>? IsRecoveryPending { get; set; }
 
@@ -67,7 +68,8 @@ internal sealed record ResolvedVerb(
     Verb Verb, IReadOnlyList<Verb> Actions, TimeSpan? For, Step Step, bool AffectsNoNode)
 {
     /// <summary>
-    /// Whether the verb acts on something. That may be a process that does not run, or a node that boots.
+    /// Whether the verb counts as having had an effect when claims are judged. By default it does unless
+    /// <see cref="AffectsNoNode"/> is true, but a concrete verb may override that with its own test.
     /// </summary>
     public bool HasEffect { get; init; } = !AffectsNoNode;
 }

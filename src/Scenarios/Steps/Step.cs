@@ -21,11 +21,19 @@ public sealed record Step(
     int Line);
 
 /// <summary>
-/// Defines when a step first runs. With <see cref="At"/>, it runs that long after the start. With <see cref="When"/>,
-/// the condition is watched from the moment when the previous step ran, and the step runs <see cref="After"/> later
-/// than the condition holds. Otherwise the delay <see cref="After"/> counts from when the previous step ran, or from
-/// when it was done if it is a <see cref="Rolling"/> or a <see cref="Wait"/>. A step with only
-/// <see cref="Repeat.During"/> runs at each interval after the other step began.
+/// Defines when a step first runs:
+/// <list type="bullet">
+/// <item>With <see cref="At"/>: that long after the start of the scenario.</item>
+/// <item>
+/// With <see cref="When"/>: once the condition holds, plus the delay <see cref="After"/>. The condition is watched from
+/// the moment when the previous step ran.
+/// </item>
+/// <item>With only <see cref="Repeat.During"/>: at each interval, counted from the start of the step it names.</item>
+/// <item>
+/// Otherwise: the delay <see cref="After"/> after the previous step ran. If the previous step is a
+/// <see cref="Rolling"/> or a <see cref="Wait"/>, the delay counts from when that step was done.
+/// </item>
+/// </list>
 /// </summary>
 public sealed record Trigger(SpanDistribution? At, SpanDistribution After, Condition? When)
 {

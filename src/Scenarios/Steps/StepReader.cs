@@ -2,8 +2,9 @@ namespace Ocf.Scenarios;
 
 /// <summary>Parses and validates the steps of a scenario, with their triggers and repetitions.</summary>
 /// <remarks>
-/// <c>Get</c> returns a key's YAML node, and marks the key as known. <c>Finish</c> reports all other keys as unknown.
-/// <c>Mapping.Find</c> looks a key up without marking it. A <c>Span</c> is a duration that may be random.
+/// A step is a YAML mapping such as <c>{ at: 5s, crash: n1, for: 10s }</c>. It has one verb (<c>crash</c>), a trigger
+/// that says when it runs (<c>at</c>, <c>after</c> or <c>when</c>), and optionally keys that make it repeat.
+/// Errors are reported to the context, and parsing continues.
 /// </remarks>
 internal sealed class StepReader(ScenarioReadContext context)
 {
@@ -44,7 +45,8 @@ internal sealed class StepReader(ScenarioReadContext context)
     }
 
     /// <summary>
-    /// Reads the steps inside <c>rolling</c>. Each follows the previous one, so they need no trigger.
+    /// Reads the steps under the key <c>each</c> of the verb <c>rolling</c>, which runs them for one node after
+    /// another. Each step follows the previous one, so it needs no trigger.
     /// </summary>
     public IReadOnlyList<Step> ReadRollingSteps(IReadOnlyList<YamlNode> items)
     {
@@ -54,7 +56,7 @@ internal sealed class StepReader(ScenarioReadContext context)
             if (context.Values.Mapping(items[i], $"step {i + 1} of 'each'") is not { } reader) continue;
             var delay = context.Values.Span(reader.Get("after"), "'after'") ?? SpanDistribution.Zero;
             var verb = new VerbReader(context, inRolling: true).Read(reader);
-            // Getting a key marks it as known. A note is only for the reader of the file.
+            // Get marks 'note' as known, so that Finish does not report it as an unknown key. Its value is unused.
             reader.Get("note");
             RejectKeysInRollingStep(reader);
             reader.Finish();
@@ -89,7 +91,8 @@ internal sealed class StepReader(ScenarioReadContext context)
         var stepLabel = id == "" ? $"step {index + 1}" : $"step '{id}'";
         if (context.Values.Mapping(item, stepLabel) is not { } reader) return null;
 
-        // These two calls only validate the keys, and mark them as known.
+        // The values of 'id' and 'note' are only validated. Get also marks each key as known, and Finish below
+        // reports the keys that were never marked.
         context.Values.Scalar(reader.Get("id"), "'id'");
         context.Values.Scalar(reader.Get("note"), "'note'");
         var repeat = ReadRepeat(reader);
@@ -120,6 +123,8 @@ internal sealed class StepReader(ScenarioReadContext context)
                 + $"begins in one way "
                 + "only");
         var hasTriggerKey = atNode is not null || afterNode is not null || whenNode is not null;
+
+        // During is the index of the step that 'during' names, or -1. Find sees the key even if its value is invalid.
         var repeatsDuringStep = repeat is { During: >= 0 } || step.Mapping.Find("during") is not null;
         if (!hasTriggerKey && !repeatsDuringStep)
             context.ReportError(
@@ -128,14 +133,21 @@ internal sealed class StepReader(ScenarioReadContext context)
                 $"{step.Where} does not say when it runs; give it at, after, when, or during with every");
         var from = ReadWaitBound(step, "from");
         var until = ReadWaitBound(step, "until");
-        // For a fixed or uniform time, First is the earliest value. High is a value that few draws of 'until' exceed.
-        // Without 'until', the comparison is false.
-        var beginsAfterEnd =
-            from is { Kind: DistributionKind.Fixed or DistributionKind.Uniform } && from.First >= until?.High;
-        if (beginsAfterEnd)
+        if (IsWaitWindowEmpty(from, until))
             context.ReportError(
                 step.Mapping.Place, Codes.Contradiction, $"{step.Where} can never run: 'from' must be before 'until'");
         return new Trigger(at, after ?? SpanDistribution.Zero, when) { From = from, Until = until };
+    }
+
+    /// <summary>Whether 'from' comes no earlier than 'until'. Both durations may be random.</summary>
+    private static bool IsWaitWindowEmpty(SpanDistribution? from, SpanDistribution? until)
+    {
+        // Only a fixed or uniform distribution has its minimum in First.
+        if (from is not { Kind: DistributionKind.Fixed or DistributionKind.Uniform }) return false;
+        if (until is null) return false;
+        var earliestFrom = from.First;
+        var latestLikelyUntil = until.High;
+        return earliestFrom >= latestLikelyUntil;
     }
 
     /// <summary>Reads <c>from</c> or <c>until</c>, which limit the wait for <c>when</c>. Null if absent.</summary>

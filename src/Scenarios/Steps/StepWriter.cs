@@ -23,6 +23,7 @@ internal sealed class StepWriter
 
     public YamlSequence Write() => new(Place: default, [.. _steps.Select(Write)]);
 
+    /// <summary>Writes a step inside the verb <c>rolling</c>, where its only trigger is <c>after</c>.</summary>
     public YamlMapping WriteRollingStep(Step step)
     {
         var mapping = new MappingBuilder();
@@ -46,14 +47,16 @@ internal sealed class StepWriter
         mapping.AddSpan("from", step.Trigger.From).AddSpan("until", step.Trigger.Until);
 
         // A step needs at least one trigger key, so even a zero 'after' is written if it has no other.
-        var hasOtherTrigger = at is not null || when is not null || step.Repeat is { During: >= 0 };
+        var repeatsDuringOtherStep = step.Repeat is { During: >= 0 };
+        var hasOtherTrigger = at is not null || when is not null || repeatsDuringOtherStep;
         if (after != SpanDistribution.Zero || !hasOtherTrigger) mapping.AddSpan("after", after);
     }
 
     private void AddRepeat(MappingBuilder mapping, Repeat repeat, bool hasCondition)
     {
-        // A key is left out if it has the default of StepReader. Null times means no limit, and a negative During means
-        // that the step does not repeat during another one.
+        // A key is left out if its value is the default that StepReader assumes. Null Times means no limit. During is
+        // the index of the step during which this one repeats, or negative for none. Once means that the 'when'
+        // condition fires only the first time that it becomes true.
         var defaultTimes = repeat.Every is null && repeat.Once ? 1 : (int?)null;
         var hasOnlyDefaults = repeat is { Every: null, During: < 0, Once: true } && repeat.Chance == Probability.Always;
         // A repeat with only default values still needs one key, or it would be read back as no repeat. That key is

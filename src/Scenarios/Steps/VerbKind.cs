@@ -19,10 +19,13 @@ public sealed class VerbKind
 
     public VerbRole Role { get; init; } = VerbRole.Fault;
 
-    /// <summary>Whether a step may give <c>for</c>, the time after which the verb is undone.</summary>
+    /// <summary>Whether a step may have the key <c>for</c>, the time after which the verb is undone.</summary>
     public UseOfFor For { get; init; } = UseOfFor.Refused;
 
-    /// <summary>For a verb that requires <c>for</c>, the explanation of that key in the error message.</summary>
+    /// <summary>
+    /// What the key <c>for</c> means for this verb, such as "how long faults are drawn". It is shown in the error
+    /// message if the verb requires that key and a step lacks it.
+    /// </summary>
     public string ForSays { get; init; } = "";
 
     /// <summary>Whether the next step waits until this one has ended, and not only until it has begun.</summary>

@@ -1,7 +1,15 @@
 namespace Ocf.Scenarios;
 
-/// <summary>Finds the single verb among the keys of a step, and calls that verb's parser.</summary>
-/// <param name="waitsForTransition">The step waits for a transition, whose node is <c>$node</c>.</param>
+/// <summary>
+/// Reads the verb of a scenario's step. The verb is the one key that names the step's action, as <c>crash</c> does in
+/// <c>{crash: n1, ...}</c>. The optional key <c>for</c> gives the time after which the action is undone.
+/// </summary>
+/// <param name="context">The state shared by all readers of the scenario file.</param>
+/// <param name="inRolling">Whether the step is nested in a <c>rolling</c> step.</param>
+/// <param name="waitsForTransition">
+/// Whether the step waits for a transition in the cluster. Its verb may then name that transition's node as
+/// <c>$node</c>.
+/// </param>
 internal sealed class VerbReader(ScenarioReadContext context, bool inRolling, bool waitsForTransition = false)
 {
     /// <summary>The verbs that belong to the language but are not supported yet.</summary>

@@ -3,9 +3,13 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Builds the timeline entries for an operator's command that did not simply take effect.</summary>
+/// <summary>
+/// Builds the entries of a run's timeline that explain why an operator's command did not simply take effect. Each entry
+/// is a <see cref="Told"/>, which has a kind (such as <c>no-effect</c>) and a sentence for people to read.
+/// </summary>
 internal static class CommandTimelineEntries
 {
+    /// <summary>The entry for an edited cluster file that a newer file replaced before it was sent to a node.</summary>
     public static Told FileReplaced { get; } =
         new("no-effect", "the cluster file that waited is skipped; this one has all edits that still stand");
 

@@ -4,7 +4,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
-/// <summary>A resource became active on a node, or ended there.</summary>
+/// <summary>A timeline entry: a resource has started, stopped, died or changed its role on a node.</summary>
 /// <param name="Resource">Index in the configuration.</param>
 public sealed record ResourceChanged(int Resource, ResourceChange How) : Happening(How.ToString().ToLowerInvariant())
 {
@@ -58,7 +58,7 @@ public sealed record FenceAsked(NodeId Target) : Happening("fence")
         $"asks for {cluster.NameOf(Target)} to be fenced";
 }
 
-/// <summary>A power switch answers a fencing request. The answer may be false.</summary>
+/// <summary>A power switch answers a fencing request. A faulty switch may report an outcome that is untrue.</summary>
 public sealed record FenceAnswered(NodeId Target, PowerOutcome Outcome) : Happening("fence-answer")
 {
     internal override string Describe(ClusterConfiguration cluster)

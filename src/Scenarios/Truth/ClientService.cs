@@ -8,8 +8,9 @@ namespace Ocf.Scenarios;
 /// replicas of a bundle.
 /// </summary>
 /// <remarks>
-/// A <c>GroupPrefix</c> is the first members of a group, in a given role. A replica has its own members and its
-/// dependencies. A dependency is met if any of its alternatives (<c>AnyOf</c>) runs.
+/// A service has one or more replicas, each with its own members and its dependencies. A dependency is met if any of
+/// its alternatives (<c>AnyOf</c>) runs. Members, dependencies and addresses are each a <c>GroupPrefix</c>: the first
+/// so many members of a resource group, in a given role.
 /// </remarks>
 /// <param name="addresses">The addresses that are placed with it, by which its clients reach it.</param>
 internal sealed class ClientService(

@@ -32,7 +32,8 @@ internal sealed class CommandHistory(SettlingTracker settling)
     private readonly RecentCauseTracker _leaving = new(settling);
     private readonly RecentCauseTracker _inMaintenance = new(settling);
 
-    // The nodes that may have become available again, such as by the end of a standby.
+    // The nodes that recently became available again, such as by the end of a standby, so that groups may move back to
+    // them. That is a momentary event, so these nodes are only ever recent, and never active.
     private readonly RecentCauseTracker _availableAgain = new(settling);
 
     // The pending leaves, each with the incarnation that was asked to leave.
@@ -104,6 +105,7 @@ internal sealed class CommandHistory(SettlingTracker settling)
         if (_expiringCommands.Count > 0 && truth is IServiceTruth serviceTruth) RemoveExpiredCommands(serviceTruth);
     }
 
+    /// <summary>Records an operator's command about a node.</summary>
     /// <param name="incarnation">The node's current incarnation.</param>
     public void OnNodeCommand(OperatorAction action, NodeId node, int incarnation)
     {
@@ -111,15 +113,19 @@ internal sealed class CommandHistory(SettlingTracker settling)
         else if (action is OperatorAction.Lock) _locked.SetActive(_locked.Active + node);
         else if (action is OperatorAction.Unstandby) _standby.SetActive(_standby.Active - node);
         else if (action is OperatorAction.Unlock) _locked.SetActive(_locked.Active - node);
+
         if (action is OperatorAction.Unstandby or OperatorAction.Unlock or OperatorAction.Unmaintenance)
             _availableAgain.RecordCauseEnded(NodeSet.Of(node));
+
         if (action is OperatorAction.Maintenance) _inMaintenance.SetActive(_inMaintenance.Active + node);
         if (action is OperatorAction.Unmaintenance) _inMaintenance.SetActive(_inMaintenance.Active - node);
+
         if (action is not OperatorAction.Leave) return;
         _pendingLeaves.Add((node, incarnation));
         _leaving.SetActive(_leaving.Active + node);
     }
 
+    /// <summary>Records an operator's command about a group.</summary>
     /// <param name="expiresAt">The date at which a move or a ban ends; zero for none.</param>
     public void OnGroupCommand(OperatorAction action, int group, NodeId node, NodeSet allNodes, long expiresAt)
     {
@@ -137,8 +143,8 @@ internal sealed class CommandHistory(SettlingTracker settling)
                 break;
             case OperatorAction.Ban:
                 commands.Banned.SetActive(commands.Banned.Active + node);
-                // A ban with a lifetime is deactivated again at once, which leaves the node marked as recent. When the
-                // ban expires, RemoveExpiredCommands therefore has no ban to lift.
+                // A ban with a lifetime is never left active. Removing the node again marks it as recent, and when the
+                // ban expires, RemoveExpiredCommands has no ban to lift.
                 if (expiresAt != 0) commands.Banned.SetActive(commands.Banned.Active - node);
                 break;
             case OperatorAction.Move:
@@ -181,7 +187,8 @@ internal sealed class CommandHistory(SettlingTracker settling)
     }
 
     /// <summary>
-    /// Records an edit that makes the group prefer another node to the given ones, or that ends this preference.
+    /// Records an edit after which the group prefers some other node to <paramref name="lessPreferredNodes"/>. An empty
+    /// set ends that preference.
     /// </summary>
     public void OnPreference(int group, NodeSet lessPreferredNodes)
     {

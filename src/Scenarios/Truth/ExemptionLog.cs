@@ -1,8 +1,9 @@
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Grants exemptions to checkers and records those that one run has needed. Also holds the histories of commands, state
-/// copies and quorums from which checkers decide whether an exemption applies.
+/// Grants exemptions to checkers, and records those that one run has needed. An exemption is a named case in which a
+/// violation of an invariant is tolerated. This class also owns the trackers of past commands, lagging replicas and
+/// quorums, which checkers consult to decide whether an exemption applies.
 /// </summary>
 public sealed class ExemptionLog
 {
@@ -22,8 +23,9 @@ public sealed class ExemptionLog
     internal bool DeniesAll { get; set; }
 
     /// <summary>
-    /// The id of the invariant on whose behalf the simulated operator has intervened; null if there is none. Some
-    /// exemptions apply only until an operator acts (<c>AwaitsOperator</c>), and this invariant no longer gets those.
+    /// The id of an invariant that could not be met without an operator, so that the simulated operator has stepped in;
+    /// null if there is none. That invariant is then denied the exemptions that only wait for an operator
+    /// (<c>AwaitsOperator</c>).
     /// </summary>
     internal string? InvariantServedByOperator { get; set; }
 
@@ -45,7 +47,8 @@ public sealed class ExemptionLog
     internal string? CurrentInvariant { get; set; }
 
     /// <summary>
-    /// Set while a run waits for recovery. Grants are not recorded then, because only the final state counts.
+    /// Set while a run repeats its checks until the cluster has recovered. Exemptions are then granted but not
+    /// recorded, because only the final check counts.
     /// </summary>
     internal bool IsProvisional { get; set; }
 

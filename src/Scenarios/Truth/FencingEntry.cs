@@ -5,6 +5,10 @@ namespace Ocf.Scenarios;
 
 /// <summary>An entry of the <see cref="FencingHistory"/>: a fencing request, or what a device did about it.</summary>
 /// <param name="Time">In ticks since the run began.</param>
+/// <param name="Kind">What happened.</param>
+/// <param name="By">The node that made the request.</param>
+/// <param name="Target">The node that the entry is about.</param>
+/// <param name="Outcome">The power state in the device's answer, if the entry records an answer.</param>
 public sealed record FencingEntry(long Time, FencingKind Kind, NodeId By, NodeId Target, PowerOutcome Outcome)
 {
     /// <summary>
@@ -23,7 +27,7 @@ public enum FencingKind
     /// <summary>The device cut the target's power.</summary>
     Cut,
 
-    /// <summary>The device cut this node's power, although it was asked to cut another's.</summary>
+    /// <summary>The device cut the target's power by mistake: the request was for another node.</summary>
     CutInstead,
 
     /// <summary>The device answered, rightly or not.</summary>

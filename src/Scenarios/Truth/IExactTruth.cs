@@ -9,6 +9,10 @@ namespace Ocf.Scenarios;
 /// The facts that require seeing the internals of all machines at one instant, which only the simulator can. In other
 /// test environments, an invariant whose checker needs these facts is undecided.
 /// </summary>
+/// <remarks>
+/// The checkers of invariants read these facts. Resources, groups and devices are identified by their indices in the
+/// cluster file. A member's body is only a default, for an implementation that does not track that fact.
+/// </remarks>
 public interface IExactTruth : IProgramTruth
 {
     /// <summary>How long the actions of the resource agents take.</summary>
@@ -70,7 +74,7 @@ public interface IExactTruth : IProgramTruth
     /// <summary>The keys of all commands that were reported to their clients as done.</summary>
     IReadOnlySet<string> OrdersDone { get; }
 
-    /// <summary>Returns the nodes from which a current or recent command may move the group.</summary>
+    /// <summary>Returns the nodes off which an operator's current or recent command may move the group.</summary>
     NodeSet OrderedOff(int group);
 
     /// <summary>Returns whether an operator has commanded that the node's current incarnation be fenced.</summary>
@@ -80,7 +84,8 @@ public interface IExactTruth : IProgramTruth
     IReadOnlyList<AttributeValue>? AttributesOn(NodeId node) => null;
 
     /// <summary>
-    /// Returns whether the last command enables the group, but an earlier one may still take effect after it.
+    /// Returns whether it is uncertain that the group should run. That is so if an operator's earlier command may still
+    /// take effect after the last command, or if the last command may have been lost.
     /// </summary>
     bool IsWantedInDoubt(int group) => false;
 
@@ -97,13 +102,19 @@ public interface IExactTruth : IProgramTruth
     /// </summary>
     internal bool IsClusterInMaintenance => Cluster.Properties.MaintenanceMode;
 
-    /// <summary>Returns whether an agent action has started under the fault that this verb instance injected.</summary>
+    /// <summary>
+    /// Returns whether an agent action has started while an injected fault applied to it. <paramref name="cause"/> is
+    /// the scenario's verb (the action of a step) that injected the fault.
+    /// </summary>
     internal bool HasAgentFaultTakenEffect(object cause) => true;
 
     /// <summary>Whether an action of a resource agent is under way on the node.</summary>
     internal bool IsAgentRunning(NodeId node) => true;
 
-    /// <summary>Whether failures ban the resource from the node: a fatal one, or as many as its threshold.</summary>
+    /// <summary>
+    /// Returns whether the resource is banned from the node, by a fatal failure or because its fail count has reached
+    /// the threshold.
+    /// </summary>
     bool IsBarred(int resource, NodeId node) => MayRun(resource, node) != true;
 
     /// <summary>Returns whether a fault of the resource's agent is in force on some node.</summary>
@@ -119,10 +130,13 @@ public interface IExactTruth : IProgramTruth
     bool HasFailedStop(NodeId node) => HasFailedAction(node);
 
     /// <summary>
-    /// Returns the last time at which it was hard to tell which end of a faulty link was to blame. That is so if the
-    /// link between the two nodes was faulty, and the only evidence against <paramref name="peer"/> was a packet loss
-    /// below 50 % on the peer's other links. Null if that never happened.
+    /// Returns the last time at which the cluster could not be expected to tell whether <paramref name="node"/> or
+    /// <paramref name="peer"/> was to blame for a faulty link between them. Null if that was never so.
     /// </summary>
+    /// <remarks>
+    /// The two cannot be told apart while the only evidence against the peer is a packet loss below 50 % on the peer's
+    /// other links.
+    /// </remarks>
     long? LookedAlikeAt(NodeId node, NodeId peer) => null;
 
     /// <summary>Returns the node's incarnation: how many times its daemon was started.</summary>
@@ -140,9 +154,9 @@ public interface IExactTruth : IProgramTruth
     long? SoundSince(NodeId node);
 
     /// <summary>
-    /// Returns since when the node has been sound (see <see cref="SoundSince"/>) and well connected. It is well
-    /// connected if its links to a majority of the nodes are at least as good as the links of those nodes. Null if that
-    /// does not hold now.
+    /// Returns since when the node has been both sound (see <see cref="SoundSince"/>) and well connected, or null if it
+    /// is not now. A node is well connected if its links to a majority of the nodes are no worse than the links that
+    /// those nodes have themselves.
     /// </summary>
     long? WellSince(NodeId node);
 

@@ -23,7 +23,10 @@ internal interface IServiceTruth : IExactTruth
     /// <summary>The first configuration, and each one that an operator has applied since.</summary>
     IReadOnlyList<ClusterConfiguration> Configurations { get; }
 
-    /// <summary>Like <c>Configurations</c>, but with the ids and indexes that the scenario uses.</summary>
+    /// <summary>
+    /// The same sequence as <c>Configurations</c>, but with the resource ids and indexes that the scenario uses. The
+    /// files that the nodes get may have renamed or reordered the resources.
+    /// </summary>
     IReadOnlyList<ClusterConfiguration> Revisions { get; }
 
     /// <summary>The facts about arbitrated tickets, or null if there are none.</summary>
@@ -43,7 +46,7 @@ internal interface IServiceTruth : IExactTruth
     /// <summary>Returns whether a fault makes the device fail when the requester asks it to fence the target.</summary>
     bool FailsRequest(int device, NodeId requester, NodeId target);
 
-    /// <summary>The nodes whose daemon knows that no fence device cuts the node off from its storage.</summary>
+    /// <summary>The nodes whose daemon knows that its node is unfenced, and so has access to its storage.</summary>
     NodeSet NodesKnownUnfenced { get; }
 
     /// <summary>The nodes whose daemon takes long for each input.</summary>
@@ -74,7 +77,7 @@ internal interface IServiceTruth : IExactTruth
     /// </summary>
     bool NeedsOperatorToChooseHistory { get; }
 
-    /// <summary>Whether something outside the data directory of that machine shows that the cluster exists.</summary>
+    /// <summary>Whether the node has a sign, outside its data directory, that the cluster has been founded.</summary>
     bool HasEvidenceOfCluster(NodeId node);
 
     /// <summary>
@@ -161,7 +164,8 @@ internal interface IDatabaseTruth
 /// <summary>An action that a resource agent has started.</summary>
 /// <param name="Node">The node that runs the action. For a live migration, its target.</param>
 /// <param name="Order">
-/// The coordinator's request for the action. For a stop or demotion that the node performs on its own, it has no view.
+/// The coordinator's request for the action. If the node stops or demotes the resource on its own, the request's
+/// <c>View</c> is not set.
 /// </param>
 /// <param name="Prohibitions">The entries of the replicated state that forbid the action.</param>
 internal sealed record StartedAction(
@@ -183,8 +187,8 @@ internal readonly record struct ActionRequest(
     ClusterConfiguration? Configuration, NodeSet Remotes = default);
 
 /// <summary>A committed fact that forbids an action: a missing ticket, a ban or a disable.</summary>
-/// <param name="Description">Its description, as a clause.</param>
-/// <param name="View">The view of its log entry; none for a ticket that was never granted.</param>
+/// <param name="Description">A description of the prohibition, worded as a clause for a violation message.</param>
+/// <param name="View">The view in which it was logged; not set for a ticket that was never granted.</param>
 internal sealed record Prohibition(string Description, bool IsTicket, ViewId View, long Since)
 {
     /// <summary>Whether an operator has let nodes continue whose logs lack this prohibition.</summary>

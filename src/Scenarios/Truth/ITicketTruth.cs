@@ -6,14 +6,15 @@ namespace Ocf.Scenarios;
 /// <summary>What the simulator knows about arbitrated tickets, and about the other sites.</summary>
 internal interface ITicketTruth
 {
-    /// <summary>One for each ticket at each other site.</summary>
+    /// <summary>The competing sites, with one element for each combination of another site and a ticket.</summary>
     IReadOnlyList<IRivalSite> OtherSites { get; }
 
     /// <summary>The nodes that would start the resources of the ticket now, each by its own clock.</summary>
     NodeSet GetHolders(string ticket);
 
     /// <summary>
-    /// Returns whether a majority of the arbiters has stored a grant, and the node can reach them without a fault.
+    /// Returns whether a majority of the arbiters has stored an operator's grant of the ticket, and the node can reach
+    /// these arbiters without a fault.
     /// </summary>
     bool CanAcquire(ArbitratedTicket ticket, NodeId node);
 

@@ -44,7 +44,7 @@ public interface ITruth : IFacts
     /// <summary>The nodes whose daemon is about to start without a further step.</summary>
     NodeSet Booting => NodeSet.Empty;
 
-    /// <summary>Whether an operator has given a command, or a workload has connected a client.</summary>
+    /// <summary>Whether an operator has given a command, or a workload has connected a client, in this run.</summary>
     bool HasRequests => true;
 
     /// <summary>
@@ -64,8 +64,10 @@ public interface ITruth : IFacts
     /// </summary>
     string? WrongAnswer { get; }
 
+    /// <summary>Returns whether the fence device with that index works.</summary>
     bool IsDeviceHealthy(int device) => AreSwitchesHealthy;
 
+    /// <summary>Returns what really happens to the resource with that index, such as where it runs.</summary>
     ResourceTruth Resource(int resource);
 
     /// <summary>

@@ -12,7 +12,7 @@ internal sealed class KernelDlmModel(ITruth truth)
 {
     private readonly Resource[] _dlmDaemons = [.. truth.Cluster.Resources.Where(IsDlmDaemon)];
 
-    // By observing node: the lost nodes that it knows to be fenced.
+    // For each node, by its index: the lost nodes that this node knows to be fenced.
     private readonly NodeSet[] _fencedByObserver = new NodeSet[NodeSet.Capacity];
 
     // The nodes that take part in the DLM, including lost ones, which may still hold locks.
@@ -52,6 +52,7 @@ internal sealed class KernelDlmModel(ITruth truth)
     /// </summary>
     public bool GrantsLocksOn(NodeId node)
     {
+        // A joined node is lost to this node if it does not respond, or the network between the two is cut permanently.
         var lost = _joined.Where(other => !IsResponsive(other) || (other != node && truth.AreCutForGood(node, other)));
 
         // Only the simulator sees what this node knows. In the lab, assume that it knows of every completed fencing.

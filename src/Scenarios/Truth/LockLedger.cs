@@ -11,11 +11,13 @@ namespace Ocf.Scenarios;
 /// is not marked stale must be that of the last writer.
 /// </summary>
 /// <remarks>
+/// <para>
 /// A lock can carry a value, which its sole writer sets. The clients write growing numbers, so a higher value is a
-/// newer one. A client on a frozen node (<see cref="MayRevokeLate"/>) may not know yet that it has lost its lock, so
-/// its conflicts and outdated grants are exempt. So are violations in a two-node cluster without fencing, if the
-/// exemption <c>unfenced-pair</c> applies. In all methods, <c>name</c> is the name of the lock, and <c>program</c>
-/// identifies the client.
+/// newer one. In all methods, <c>name</c> is the name of the lock, and <c>program</c> identifies the client.
+/// </para>
+/// Two exemptions apply. Under <c>frozen-node</c>, a client on a frozen node may not know yet that it has lost its
+/// lock, so its conflicts and outdated grants are excused. Under <c>unfenced-pair</c>, violations in a two-node cluster
+/// without fencing are excused.
 /// </remarks>
 public sealed class LockLedger(ClusterConfiguration cluster)
 {
@@ -24,7 +26,7 @@ public sealed class LockLedger(ClusterConfiguration cluster)
     // The names of the locks that have conflicting holders, exempted for now because one holder is on a frozen node.
     private readonly SortedSet<string> _locksToRecheck = new(StringComparer.Ordinal);
 
-    /// <inheritdoc cref="IProgramTruth.MayRevokeLate"/>
+    /// <summary>Whether a node counts as frozen, so that its clients may learn late that they lost a lock.</summary>
     public Predicate<NodeId> MayRevokeLate { get; init; } = _ => false;
 
     /// <summary>Requests the exemption <c>frozen-node</c>, which is granted unless the scenario refuses it.</summary>
@@ -73,6 +75,7 @@ public sealed class LockLedger(ClusterConfiguration cluster)
             return;
         }
 
+        // The node is not frozen, so check and record first the token, and then the value.
         if (hasOldToken && !TryExemptUnfencedPair())
             Blame($"a client on {GetNodeName(holder)} gets '{name}' with token {told.Token} after {state.LastToken}");
         if (holder.Rights.IsSoleWriter) state.LastToken = told.Token;
@@ -153,9 +156,10 @@ public sealed class LockLedger(ClusterConfiguration cluster)
     {
         foreach (var otherHolder in _locks[name].Holders)
         {
-            if (otherHolder == holder || !otherHolder.Rights.ConflictsWith(holder.Rights)
-                || !Overlap(otherHolder.Range, holder.Range))
-                continue;
+            var isConflict = otherHolder != holder
+                && otherHolder.Rights.ConflictsWith(holder.Rights)
+                && Overlap(otherHolder.Range, holder.Range);
+            if (!isConflict) continue;
             var isAnyFrozen =
                 otherHolder.Node != holder.Node && (MayRevokeLate(otherHolder.Node) || MayRevokeLate(holder.Node));
             if (isAnyFrozen && TryExemptFrozenNode())

@@ -7,11 +7,11 @@ namespace Ocf.Scenarios;
 internal static class PartialTruthExtensions
 {
     /// <summary>
-    /// Returns the facts that only the simulator has. In any other environment, notes the part as not judged and
+    /// Returns the facts that only the simulator has. In any other environment, records the check as not judged and
     /// returns null.
     /// </summary>
     /// <param name="checkName">What cannot be judged without them.</param>
-    /// <param name="isNeeded">False if the run has nothing that this part is about.</param>
+    /// <param name="isNeeded">False if the check does not apply to this run, so that nothing is recorded.</param>
     public static IServiceTruth? GetSimulatorTruthOrSkip(this ITruth truth, string checkName, bool isNeeded = true)
     {
         if (truth is IServiceTruth simulatorTruth) return simulatorTruth;

@@ -8,16 +8,22 @@ namespace Ocf.Scenarios;
 /// Tracks the history of quorate views, disk replacements and rollbacks in a run, as far as exemptions depend on it.
 /// </summary>
 /// <remarks>
-/// A view's <c>Newcomers</c> are the members whose stores were empty or rolled back. Its <c>WentBack</c> are those
-/// whose rollback a peer has noticed. A primary view is a set of nodes that had quorum in a process group with dynamic
-/// voting. Disks are numbered for each node, from 0 for its original one.
+/// The test oracle calls <see cref="Update"/> after each event, and exemptions read the properties. The terms:
+/// <list type="bullet">
+/// <item>A rollback puts an earlier snapshot of a node's disk in place of the current disk.</item>
+/// <item>A view's <c>Newcomers</c> are the members whose stores were empty or rolled back. Its <c>WentBack</c> are the
+/// members whose rollback a peer has noticed.</item>
+/// <item>A primary view is a set of nodes that had quorum in a process group. The group's next quorum is counted from
+/// its last primary view, so a node that remembers only an outdated one may vote wrongly.</item>
+/// <item>Each node's disks are numbered, from 0 for its original disk.</item>
+/// </list>
 /// </remarks>
 internal sealed class QuorumHistory(ReplicaLagTracker replicaLag)
 {
     private readonly RollbackDetectionTracker _rollbackDetection = new();
 
-    // Nodes that were the only one with quorum, and have shared no quorate view since. View ids cannot show this,
-    // because the loser of a split pair may have the higher id.
+    // Nodes that were the only node with quorum, and have shared no quorate view since. This needs its own field: after
+    // a pair splits, the view ids do not show which node survived, because the loser's view may have the higher id.
     private NodeSet _soleSurvivors;
 
     // Nodes whose disk was rolled back to a snapshot, until a peer notices that or could have noticed it.
@@ -30,7 +36,8 @@ internal sealed class QuorumHistory(ReplicaLagTracker replicaLag)
     // The nodes that have had quorum on their current disks.
     private NodeSet _withData;
 
-    // The nodes of _withData that had been removed from the cluster when all other nodes founded it again.
+    // The nodes of _withData that had been removed from the cluster when all other nodes founded it a second time. They
+    // still have the first cluster's data.
     private NodeSet _leftOutOfRefounding;
 
     // The nodes that the last recovery declared lost, and that still have the disks of that time.
@@ -60,6 +67,7 @@ internal sealed class QuorumHistory(ReplicaLagTracker replicaLag)
     /// Returns whether all disks of a set of nodes that could commit were replaced before any other node had caught up.
     /// </summary>
     public bool HasLostWriteQuorum(ClusterConfiguration cluster) => replicaLag.HasLostMajority
+        // Under quorum rules, the oracle knows which sets could commit. In a pair, one node that was alone could.
         || ExpectedWinners is { HasLostWriteQuorum: true }
         || (cluster.Quorum.TwoNode && replicaLag.Replaced.Overlaps(replicaLag.HadQuorumAlone));
 
@@ -73,7 +81,7 @@ internal sealed class QuorumHistory(ReplicaLagTracker replicaLag)
     public bool WasRecovered => RecoveryCount > 0;
 
     /// <summary>
-    /// Whether a rolled-back newcomer has voted in a process group, in a case where no peer could notice the rollback.
+    /// Whether a node with outdated primary views (see <c>_withOldPrimaryViews</c>) has voted in a process group.
     /// </summary>
     public bool HasVotedWithOldPrimaries { get; private set; }
 
@@ -140,6 +148,7 @@ internal sealed class QuorumHistory(ReplicaLagTracker replicaLag)
 
     /// <summary>Updates the history after an event of the run.</summary>
     /// <param name="changed">What the event may have changed.</param>
+    /// <param name="truth">The test oracle.</param>
     public void Update(ITruth truth, Aspect changed)
     {
         if (truth is IExactTruth exact)
@@ -148,10 +157,13 @@ internal sealed class QuorumHistory(ReplicaLagTracker replicaLag)
             ExpectedWinners?.Handovers.Update(exact);
         }
 
+
         if ((changed & (Aspect.Views | Aspect.Machines | Aspect.Scenario)) == 0) return;
         if (truth.Cluster.Quorum.HasRules || VoteMajority.HasZones(truth.Cluster))
             ExpectedWinners ??= new QuorumOracle(truth);
         ExpectedWinners?.Update();
+
+        // The rest depends only on the views.
         if ((changed & Aspect.Views) == 0) return;
         var nodesInQuorateViews = NodeSet.Empty;
         foreach (var node in truth.Nodes - truth.RemoteNodes)
@@ -174,6 +186,7 @@ internal sealed class QuorumHistory(ReplicaLagTracker replicaLag)
             }
 
             TrackDiskDependence(truth, view);
+            // The view consists only of nodes that the last recovery declared lost, and they are cut off from the rest.
             HaveLostNodesServed |= _declaredLost.Contains(view.Nodes) && !ReachesRecoveredNode(truth, node);
         }
 
@@ -219,7 +232,8 @@ internal sealed class QuorumHistory(ReplicaLagTracker replicaLag)
     /// <summary>Records whether a quorate view depends on a rolled-back disk, or on replaced disks.</summary>
     private void TrackDiskDependence(ITruth truth, View view)
     {
-        // A rollback counts only if the incarnation in the view runs on the node's newest disk.
+        // A rollback counts only if the incarnation in the view runs on the node's newest disk. An incarnation on an
+        // older disk ran before the rollback.
         const ulong NewestIncarnation = ulong.MaxValue;
         foreach (var node in view.Nodes & _rolledBack)
             replicaLag.HasUnnoticedRollback |= !IsRollbackDetectable(view, node)
@@ -233,12 +247,15 @@ internal sealed class QuorumHistory(ReplicaLagTracker replicaLag)
         var hasAllMembers = view.Nodes.Contains(cluster.MemberNodes - truth.RemovedNodes);
         if (hasAllMembers)
         {
+            // If all members are newcomers, they found the cluster again, and only removed nodes still have its data.
             if (hasOnlyNewcomers) _leftOutOfRefounding |= _withData - view.Nodes;
+            // The data that a majority held is lost if the newcomers by themselves are a majority.
             replicaLag.HasLostMajority |= hasOnlyNewcomers || VoteMajority.IsHeldBy(view.Newcomers, cluster);
         }
         else if (hasOnlyNewcomers)
         {
-            // Some of the nodes have founded the cluster again, unless one of them could know that it exists.
+            // A part of the members, all newcomers, has founded the cluster again. That is excused only if none of them
+            // could know that the cluster exists.
             var couldKnowOfCluster = view.Level >= FeatureLevel.Identity
                 && truth is IServiceTruth exact
                 && !view.Nodes.Where(exact.HasEvidenceOfCluster).IsEmpty;

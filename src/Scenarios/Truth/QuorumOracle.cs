@@ -9,9 +9,15 @@ namespace Ocf.Scenarios;
 /// last man standing, tie-breakers and witnesses. It uses only the observed views and the injected faults.
 /// </summary>
 /// <remarks>
-/// A view is <em>settled</em> once it has had quorum without a fault for long enough that its members have caught up
-/// and adapted the electorate. Each later view or cluster file may or may not have changed the electorate again. A set
-/// of nodes is therefore an expected winner only if it wins under all of these possible electorates.
+/// The oracle cannot see which electorate the nodes have stored, so it keeps every possibility:
+/// <list type="number">
+/// <item>A view is <em>settled</em> once it has had quorum without a fault for long enough that its members have caught
+/// up and adapted the electorate. The oracle then forgets the other views.</item>
+/// <item>Each later view or cluster file may or may not have changed the electorate again, so it is recorded.</item>
+/// <item>A set of nodes must get quorum only if it wins under all of these possible electorates.</item>
+/// </list>
+/// Each disk of a node has a number, by which the oracle sees that a disk was replaced and its electorate lost. A vote
+/// margin is the votes of some nodes minus the votes of the other voters, so a positive margin is a majority.
 /// </remarks>
 internal sealed class QuorumOracle(ITruth truth)
 {
@@ -24,11 +30,12 @@ internal sealed class QuorumOracle(ITruth truth)
     // The views that may have set the electorate: the last settled view, and the quorate views after it.
     private readonly List<View> _possiblyEffectiveViews = [];
 
-    // The cluster files whose rules may be in force, oldest first. The last is the current one.
+    // The cluster files whose rules may be in force, oldest first. The last is the current one. Only the simulator
+    // (IServiceTruth) knows earlier files.
     private readonly List<ClusterConfiguration> _files =
         [.. (truth as IServiceTruth)?.Configurations.SkipLast(1) ?? [], truth.Cluster];
 
-    // For each node, the disk that it had when it was last in a settled view.
+    // By node index: the number of the disk that the node had when it was last in a settled view.
     private readonly int?[] _settledDisks = new int?[truth.Cluster.Nodes.Count];
 
     // The current quorate view and since when no fault has affected it; null if there is no such view.
@@ -72,6 +79,8 @@ internal sealed class QuorumOracle(ITruth truth)
 
     private IWitnessTruth? Witness => (truth as IServiceTruth)?.Witness;
 
+    private bool WasEverReinstalled => _grantCountAtReinstall is not null;
+
     private NodeSet Members => truth.Cluster.MemberNodes - truth.RemovedNodes;
 
     /// <summary>Updates the history of views and cluster files from the current state of the run.</summary>
@@ -86,19 +95,27 @@ internal sealed class QuorumOracle(ITruth truth)
         foreach (var node in Members)
             if (truth.Quorate(node) && truth.ViewOf(node) is { } view && IsNewView(view))
                 _possiblyEffectiveViews.Add(view);
-        var wasReinstalled = _grantCountAtReinstall is not null;
-        HasLostWriteQuorum |= wasReinstalled || _possiblyEffectiveViews.Exists(HasLostDisksOfWriteQuorum);
+        HasLostWriteQuorum |= WasEverReinstalled || _possiblyEffectiveViews.Exists(HasLostDisksOfWriteQuorum);
 
-        // The settling time starts again with another view, a new cluster file, or a change in the witness's faults.
+        UpdateFaultFreeView();
+        var upNodes = Members.Where(truth.IsUp);
+        var haveNodesOnlyDied =
+            Survivors.Contains(upNodes) && AreHealthyAndConnected(upNodes) && !HasFileOrWitnessChanged();
+        Survivors = haveNodesOnlyDied ? upNodes : NodeSet.Empty;
+        _lastCheckedRevision = truth.Cluster.Agreed.Number;
+    }
+
+    /// <summary>
+    /// Finds the view that may settle next. Its settling time starts again with another view, a new cluster file, or a
+    /// change in the witness's faults.
+    /// </summary>
+    private void UpdateFaultFreeView()
+    {
         var faultFreeView =
             _possiblyEffectiveViews.FindLast(view => IsQuorateOnAllMembers(view) && AreHealthyAndConnected(view.Nodes));
         if (faultFreeView is null) _faultFreeView = null;
         else if (!ReferenceEquals(faultFreeView, _faultFreeView?.View) || HasFileOrWitnessChanged())
             _faultFreeView = (faultFreeView, truth.Now);
-        var up = Members.Where(truth.IsUp);
-        var haveNodesOnlyDied = Survivors.Contains(up) && AreHealthyAndConnected(up) && !HasFileOrWitnessChanged();
-        Survivors = haveNodesOnlyDied ? up : NodeSet.Empty;
-        _lastCheckedRevision = truth.Cluster.Agreed.Number;
     }
 
     /// <summary>
@@ -110,9 +127,11 @@ internal sealed class QuorumOracle(ITruth truth)
     /// <summary>
     /// Records that the cluster has settled with a complete log, so that no commit was lost, unless by a reinstall.
     /// </summary>
-    public void OnLogIntact() => HasLostWriteQuorum = _grantCountAtReinstall is not null;
+    public void OnLogIntact() => HasLostWriteQuorum = WasEverReinstalled;
 
-    /// <summary>Whether these nodes must get quorum in a view of their own, unless a rival gets it first.</summary>
+    /// <summary>
+    /// Whether these nodes must get quorum in a view of their own, unless another partition gets it first.
+    /// </summary>
     public bool MustGetQuorum(NodeSet nodes) =>
         nodes.Contains(Members) || _files.TrueForAll(file => WinsUnderFile(nodes, file));
 
@@ -120,9 +139,17 @@ internal sealed class QuorumOracle(ITruth truth)
     public NodeSet GetNodesWithSettledDisks(NodeSet nodes) =>
         nodes.Where(node => _settledDisks[node.Index] == GetCurrentDisk(node));
 
-    private static TimeSpan GetSettlingTime(ClusterConfiguration file) =>
-        LinkRecoveryJoinIntervals * file.Timing.Join + file.Timing.Token + file.Timing.Consensus
-        + (file.Quorum.LastManStanding?.Window ?? file.Quorum.Witness?.Timeout ?? TimeSpan.Zero);
+    /// <summary>
+    /// Returns how long a view must be free of faults to settle: the time for links to recover and a view to form, plus
+    /// the wait that the quorum rule adds.
+    /// </summary>
+    private static TimeSpan GetSettlingTime(ClusterConfiguration file)
+    {
+        var linkRecovery = LinkRecoveryJoinIntervals * file.Timing.Join;
+        var viewFormation = file.Timing.Token + file.Timing.Consensus;
+        var ruleDelay = file.Quorum.LastManStanding?.Window ?? file.Quorum.Witness?.Timeout ?? TimeSpan.Zero;
+        return linkRecovery + viewFormation + ruleDelay;
+    }
 
     private bool IsQuorateOnAllMembers(View view) =>
         view.Nodes.Where(node => truth.Quorate(node) && truth.ViewOf(node)?.Id == view.Id) == view.Nodes;
@@ -145,9 +172,13 @@ internal sealed class QuorumOracle(ITruth truth)
     private bool IsReinstalled()
     {
         foreach (var node in Members)
-            if (truth.Quorate(node) && truth.ViewOf(node) is { } view && view.Newcomers == view.Nodes
-                && IsOlderThanSettledView(view))
+        {
+            if (!truth.Quorate(node) || truth.ViewOf(node) is not { } view) continue;
+            var hasStartedOver = view.Newcomers == view.Nodes && IsOlderThanSettledView(view);
+            if (hasStartedOver)
                 return _possiblyEffectiveViews.TrueForAll(each => GetNodesWithReplacedDisks(each) == each.Nodes);
+        }
+
         return false;
     }
 
@@ -183,9 +214,11 @@ internal sealed class QuorumOracle(ITruth truth)
 
     private bool AreHealthyAndConnected(NodeSet nodes)
     {
+        // Only the simulator knows the injected faults, so in the lab no view ever settles.
         if (truth is not IServiceTruth exact) return false;
         foreach (var node in nodes)
         {
+            // SoundSince is null while the node lacks power, or its disk or daemon is impaired.
             if (!truth.IsWell(node) || exact.SoundSince(node) is null) return false;
             var hasCurrentRevision = exact.ChangeOn(node) == (int)truth.Cluster.Agreed.Number;
             if (!hasCurrentRevision) return false;
@@ -198,7 +231,7 @@ internal sealed class QuorumOracle(ITruth truth)
         return true;
     }
 
-    /// <summary>Returns the number of the node's current disk.</summary>
+    /// <summary>Returns the number of the node's current disk, which is the disk of its newest incarnation.</summary>
     private int GetCurrentDisk(NodeId node) => truth.DiskOf(node, ulong.MaxValue);
 
     private NodeSet GetNodesWithReplacedDisks(View view) =>
@@ -212,6 +245,7 @@ internal sealed class QuorumOracle(ITruth truth)
         var replaced = GetNodesWithReplacedDisks(view);
         if (replaced.IsEmpty) return false;
         if (replaced == view.Nodes) return true;
+        // Under last man standing, the electorate may have shrunk to the view, so a majority of the view suffices.
         return _files.Exists(file => VoteMajority.IsHeldBy(replaced, file)
             || (file.Quorum.LastManStanding is not null
                 && VoteMajority.CountVoteMargin(replaced, view.Nodes, file) > 0));
@@ -222,6 +256,7 @@ internal sealed class QuorumOracle(ITruth truth)
     {
         var rules = file.Quorum;
         var nodesWithSettledDisks = GetNodesWithSettledDisks(nodes);
+        // With two-node, either node may go on alone, but only both together are certain to get quorum.
         if (rules.TwoNode) return nodes.Contains(file.MemberNodes);
 
         // A new cluster with zones counts a plain majority at first, so the nodes need that too.
@@ -264,8 +299,9 @@ internal sealed class QuorumOracle(ITruth truth)
         }
 
         // Assume the worst case, in which every possible voter outside these nodes counts against them.
+        var otherPossibleVoters = possibleVoters - nodes;
         var electorates = _possiblyEffectiveViews.Select(view => view.Nodes).Append(possibleVoters)
-            .Select(voters => voters | (possibleVoters - nodes));
+            .Select(voters => voters | otherPossibleVoters);
         var voteMargin = electorates.Min(
             voters =>
                 VoteMajority.CountVoteMargin(nodes, voters, file) + GetCertainPlugInPreference(nodes, voters, file));
@@ -276,8 +312,12 @@ internal sealed class QuorumOracle(ITruth truth)
     /// Returns 1 if a quorum plug-in is certain to break a tie in favour of the nodes, a negative number if it prefers
     /// the other voters, and otherwise 0. A plug-in is certain to help only after a view has settled.
     /// </summary>
-    private int GetCertainPlugInPreference(NodeSet nodes, NodeSet voters, ClusterConfiguration file) =>
-        Math.Min(VoteMajority.GetPlugInTiePreference(nodes, voters, file), _settledView is null ? 0 : 1);
+    private int GetCertainPlugInPreference(NodeSet nodes, NodeSet voters, ClusterConfiguration file)
+    {
+        var preference = VoteMajority.GetPlugInTiePreference(nodes, voters, file);
+        var maxCertainPreference = _settledView is null ? 0 : 1;
+        return Math.Min(preference, maxCertainPreference);
+    }
 
     /// <summary>
     /// Returns whether the nodes must win by <c>auto-tie-breaker</c>. For each view that may have set the electorate,
@@ -303,8 +343,9 @@ internal sealed class QuorumOracle(ITruth truth)
         if (!isRepresentedInEveryView) return false;
 
         // Each vote that the witness has given since the settled view must have gone to a view with one of these nodes.
-        // Votes from before a reinstall do not count, and neither do those that a clone of a node has wrongly got.
-        return witness.Grants.Skip(_grantCountAtReinstall ?? 0).Except(witness.StolenGrants).All(
+        // Votes from before a reinstall do not count, and neither do "stolen" ones, which a duplicate of a node got.
+        var relevantGrants = witness.Grants.Skip(_grantCountAtReinstall ?? 0).Except(witness.StolenGrants);
+        return relevantGrants.All(
             grant => grant.View.Packed <= settled.Id.Packed || grant.Members.Overlaps(nodesWithSettledDisks));
     }
 }

@@ -4,11 +4,12 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// Tracks the nodes on which one cause is in force, or has been since the cluster last settled. A cause is a condition
-/// that justifies a stop or a demotion, such as a lost node. Checkers use one tracker for each cause.
+/// that justifies a stop or a demotion, such as a lost node. Checkers use one tracker for each cause. The cluster has
+/// settled once it has been healthy and idle for some time, so that earlier causes justify nothing.
 /// </summary>
 internal sealed class RecentCauseTracker(SettlingTracker settling)
 {
-    // By node index: when the cause last ended there, including the time for which it lingers, in ticks.
+    // By node index: the time in ticks at which the cause last ended there, plus its linger time (see SetActive).
     private long[] _endedAt = [];
 
     // The nodes on which the cause has ended, and may still count.

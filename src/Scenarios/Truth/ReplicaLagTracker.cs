@@ -8,9 +8,16 @@ namespace Ocf.Scenarios;
 /// they have applied. A node's own report is ignored, because a node that waits for no reason would report the same.
 /// </summary>
 /// <remarks>
-/// A node falls behind when it joins others with an empty or rolled-back disk, or meets its peer in a pair. It has
-/// caught up once it applies a log entry of its own view. Until its disk has persisted that, a restart would put it
-/// behind again. So <see cref="MayBeBehind"/> covers both phases, and <c>IsBehind</c> only the first.
+/// A "pair" is a cluster of two nodes under the option <c>two-node</c>. A node passes through these phases:
+/// <list type="number">
+/// <item>It falls behind when it joins others with an empty or rolled-back disk, or meets its peer in a pair.
+/// <c>IsBehind</c> and <see cref="MayBeBehind"/> are both true.</item>
+/// <item>It catches up by applying a log entry of its own view. Only <see cref="MayBeBehind"/> is still true, because a
+/// restart would put the node behind again.</item>
+/// <item>Its disk has had time to persist that entry. Both are false.</item>
+/// </list>
+/// The cluster has "settled" when it has been healthy and idle for some time. The properties record what has happened
+/// since then that could have lost commits. Other parts of the test oracle set those that have a public setter.
 /// </remarks>
 internal sealed class ReplicaLagTracker(SettlingTracker settling)
 {
@@ -86,6 +93,7 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
         var isIntact = hasSettledSinceLastCheck && IsLogComplete && !IsDamaged;
         if (isIntact)
         {
+            // Nothing was lost, so forget the risks so far. A disk replaced since the last check is still a risk.
             Replaced = _justReplaced;
             HadQuorumAlone = default;
             HasLostMajority = false;
@@ -106,23 +114,26 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
         && truth.Exemptions.Quorums.MayUseTwoNodeRule(truth.Cluster) && IsBehind(truth, node);
 
     /// <summary>
-    /// Returns whether the node may rightly wait, because possibly only an absent node has the last commits. That
-    /// happens in a pair, or in a majority that depends on a new data directory. A partition gets no such exemption if
-    /// its nodes that have kept their disks are enough to win by the quorum rules.
+    /// Returns whether the node's partition is allowed to wait, because an absent node may be the only one that has the
+    /// last commits. That happens in a pair, or in a majority that depends on a node with a new data directory.
     /// </summary>
     public bool MayWaitForAbsentNode(ITruth truth, NodeId node)
     {
         if (truth.ViewOf(node) is not { } view) return false;
         var nodes = view.Nodes;
+        // Predicts which nodes must get quorum. Null unless the cluster has zones, or quorum rules such as a witness.
         var expectedWinners = truth.Exemptions.Quorums.ExpectedWinners;
         var hasAllMembers = nodes.Contains(truth.Cluster.MemberNodes - truth.RemovedNodes);
         if (hasAllMembers) return false;
+
+        // The partition need not wait if its nodes that have kept their disks are enough to win by the quorum rules.
         var winsByQuorumRule = expectedWinners?.MustGetQuorum(expectedWinners.GetNodesWithSettledDisks(nodes)) == true;
         if (winsByQuorumRule) return false;
         var behind = nodes.Where(each => IsBehind(truth, each));
 
         // While the option two-node is being changed, a view has quorum only with certain required nodes.
-        if (!nodes.Contains(view.Required) || HasStartedAlone(truth, node)) return true;
+        var lacksRequiredNode = !nodes.Contains(view.Required);
+        if (lacksRequiredNode || HasStartedAlone(truth, node)) return true;
         if (behind.IsEmpty) return false;
 
         // Some nodes are behind. With quorum rules the partition may then wait, because winsByQuorumRule was false.
@@ -140,6 +151,7 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
         var isUnfencedPair = truth.Cluster is { Quorum.TwoNode: true, Properties.FencingEnabled: false }
             || IsPairWithoutStartupFencing(truth);
         if (!isUnfencedPair || truth is not IExactTruth exact) return false;
+        // LifeOf returns the node's current incarnation.
         var hasCaughtUpSinceStart = _caughtUpIncarnation[node.Index] == exact.LifeOf(node);
         if (hasCaughtUpSinceStart) return false;
         var confirmedOff = (truth.Cluster.MemberNodes & truth.Fencing.ConfirmedByOperator).Where(truth.Fenced);
@@ -155,13 +167,19 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
         && truth.Cluster.MemberNodes.Where(truth.Fenced).IsEmpty;
 
     /// <summary>Returns whether the node has fallen behind, and is not known to have caught up since.</summary>
-    private bool IsBehind(ITruth truth, NodeId node) =>
-        _mayBeBehind.Contains(node) && _caughtUpIncarnation[node.Index] != (truth as IExactTruth)?.LifeOf(node);
+    private bool IsBehind(ITruth truth, NodeId node)
+    {
+        if (!_mayBeBehind.Contains(node)) return false;
+        // The lab does not know incarnations, so there the result is null and the node counts as behind.
+        var currentIncarnation = (truth as IExactTruth)?.LifeOf(node);
+        return _caughtUpIncarnation[node.Index] != currentIncarnation;
+    }
 
     private void OnViewInstalled(InstalledView installed, ITruth truth)
     {
         var (node, incarnation, view) = installed;
         var hasCaughtUp = truth is IExactTruth && _caughtUpIncarnation[node.Index] == incarnation;
+        // Newcomers are the members with empty or rolled-back disks. If all are, there is no state to catch up with.
         var isFoundingView = view.Newcomers == view.Nodes;
         if (hasCaughtUp || isFoundingView) return;
         var meetsPeer = view.Members.Count > 1 && truth.Exemptions.Quorums.MayUseTwoNodeRule(truth.Cluster);
@@ -175,14 +193,16 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
             if (truth.NewlyRaised[i] is (var node, StateApplied { IsFetched: false } applied)
                 && applied.At.Term == truth.ViewOf(node)?.Id.Packed)
                 _caughtUpIncarnation[node.Index] = truth.LifeOf(node);
-        // A node that has caught up stays behind until its disk has been healthy for a token timeout.
+
+        // A node that has caught up stays in _mayBeBehind until its disk has been healthy for a token timeout.
         foreach (var node in _mayBeBehind)
         {
             ref var since = ref _persistingSince[node.Index];
             var hasPersisted = since is not null && truth.Now - since > truth.Cluster.Timing.Token.Ticks;
             if (hasPersisted) _mayBeBehind -= node;
-            var isPersisting =
-                _mayBeBehind.Contains(node) && !IsBehind(truth, node) && truth.SoundSince(node) is not null;
+            var hasCaughtUp = _mayBeBehind.Contains(node) && !IsBehind(truth, node);
+            // SoundSince is null unless the node's daemon and disk are healthy.
+            var isPersisting = hasCaughtUp && truth.SoundSince(node) is not null;
             since = isPersisting ? since ?? truth.Now : null;
         }
     }

@@ -7,7 +7,10 @@ namespace Ocf.Scenarios;
 /// </summary>
 public sealed record ActiveInterval(NodeId Node, long From, long Until);
 
-/// <summary>A start that began on a node, while others might still run the resource.</summary>
+/// <summary>
+/// A start that began on <paramref name="Node"/>. <paramref name="Others"/> are the other nodes that might still have
+/// been running the resource at that moment.
+/// </summary>
 public readonly record struct BegunStart(NodeId Node, NodeSet Others);
 
 /// <summary>
@@ -15,7 +18,9 @@ public readonly record struct BegunStart(NodeId Node, NodeSet Others);
 /// running, and where it has failed. The test environment updates it, and checkers read it.
 /// </summary>
 /// <remarks>
-/// The promoted role of a resource has an instance of its own, in which a start is a promotion and a stop a demotion.
+/// The checkers run after each event, and then <see cref="Observed"/> resets what describes only that event. A node
+/// "loses its storage" when it is cut off from the shared disks: the resource may go on running there, but is harmless.
+/// The promoted role of a resource has its own <c>ResourceTruth</c>, in which start means promote and stop demote.
 /// </remarks>
 public sealed class ResourceTruth(int nodes)
 {
@@ -140,11 +145,12 @@ public sealed class ResourceTruth(int nodes)
     public NodeId? PreviousOwner { get; private set; }
 
     /// <summary>
-    /// Whether the resource became active on a node although the previous owner did not stop it. Reset at the next
-    /// observation.
+    /// Whether, since the checkers last ran, the resource became active on a node although the previous owner did not
+    /// stop it.
     /// </summary>
     public bool TakeoverNow { get; private set; }
 
+    /// <summary>The number of failed actions on all nodes.</summary>
     public int Failures { get; private set; }
 
     /// <summary>Whether the agent has reported that the resource can run on no node.</summary>
@@ -194,6 +200,7 @@ public sealed class ResourceTruth(int nodes)
         _failedInIncarnation[node.Index] = life;
     }
 
+    /// <summary>Records that a start has begun on the node.</summary>
     public void StartBegins(NodeId node)
     {
         // A start without storage can do no harm. An instance that was started outside the cluster's control does not
@@ -228,6 +235,7 @@ public sealed class ResourceTruth(int nodes)
     /// </summary>
     public void MoveBegins(NodeId source, NodeId target)
     {
+        // The migration is recorded as a start on the source. Neither of its two nodes counts among the others.
         _starting.Add(new BegunStart(source, MayRunOn - source - target));
         _mayRunOnIgnoringStorage += target;
         _hasMigrated = true;
@@ -328,7 +336,7 @@ public sealed class ResourceTruth(int nodes)
         _starting.Clear();
         Stopping = NodeSet.Empty;
         NewlyFailedOn = NodeSet.Empty;
-        // A migration counts as a disturbance only from now on, so that it cannot be its own cause.
+        // A disturbance can justify a migration. It is set only after the check, or a migration would justify itself.
         if (_hasMigrated) IsDisturbed = true;
         _hasMigrated = false;
     }

@@ -72,6 +72,7 @@ internal sealed class RollbackDetectionTracker
 
     private void RecordSharedViews(IExactTruth truth, NodeId node)
     {
+        // A newcomer, which is a member with an empty or rolled-back store, does not vote.
         if (truth.ViewOf(node) is not { Level: >= FeatureLevel.NewDisks } view || view.Newcomers.Contains(node)) return;
         var incarnation = view.IncarnationOf(node);
         foreach (var peer in view.Nodes - node)

@@ -11,8 +11,14 @@ namespace Ocf.Scenarios;
 /// promotable service must also be the primary there, and each address of the service must be on that node and on no
 /// other connected node.
 /// </summary>
+/// <remarks>
+/// A service is what clients use. It has one or more replicas, and any of them can serve it. A replica is a resource
+/// group together with the other groups that it depends on. <see cref="Observe"/> is called after each event of a run,
+/// and records in each service's history which nodes serve it.
+/// </remarks>
 internal sealed class ServiceAvailability
 {
+    // The kinds of change that a scenario's step or an operator's command causes.
     private const Aspect CommandAspects = Aspect.Scenario | Aspect.Operators;
 
     private readonly Dictionary<string, ServiceHistory> _histories = [];
@@ -60,6 +66,7 @@ internal sealed class ServiceAvailability
             return;
         }
 
+        // The nodes are unchanged, so update only the services that use a changed resource or the lock manager.
         if ((changed & Aspect.Resources) != 0) UpdateHistoriesOfServicesUsing(truth.ChangedResources);
         foreach (var service in _dlmServices) UpdateHistory(service);
         if ((changed & CommandAspects) == 0) return;
@@ -73,15 +80,21 @@ internal sealed class ServiceAvailability
     /// <summary>The outages of a service that began at this time or later, in ticks.</summary>
     public (long From, long Until)[] GetOutagesSince(string service, long time)
     {
-        // The estimate may move an outage's start earlier, but never into the previous outage.
         var outages = GetHistory(service).GetOutages(Truth.Now).Where(each => each.From >= time).ToArray();
         for (var i = 0; i < outages.Length; i++)
-            outages[i].From = Math.Max(EstimateRealOutageStart(outages[i].From), i == 0 ? 0 : outages[i - 1].Until);
+        {
+            // The estimate may move an outage's start earlier, but never into the previous outage.
+            var previousOutageEnd = i == 0 ? 0 : outages[i - 1].Until;
+            outages[i].From = Math.Max(EstimateRealOutageStart(outages[i].From), previousOutageEnd);
+        }
+
         return outages;
     }
 
-    /// <summary>Returns the nodes on which clients could use the part now, ignoring its dependencies.</summary>
-    /// <remarks>A part is the leading members of a group, which must all run on one node in some role.</remarks>
+    /// <summary>
+    /// Returns the responsive nodes on which the first few resources of a group all run in the required role. The
+    /// group's dependencies are ignored.
+    /// </summary>
     public NodeSet GetServingNodes(GroupPrefix part)
     {
         var nodes = Responsive;
@@ -90,6 +103,7 @@ internal sealed class ServiceAvailability
         return nodes;
     }
 
+    /// <summary>Returns the nodes on which one resource serves clients in the given role.</summary>
     private NodeSet GetServingNodes(Resource resource, Role role)
     {
         var state = Truth.Resource(resource.Index);
@@ -104,6 +118,7 @@ internal sealed class ServiceAvailability
         return state.ServingOn & primaries.ServingOn & committing;
     }
 
+    /// <summary>Returns the nodes on which a replica's own resources serve, and its dependencies are met.</summary>
     private NodeSet GetServingNodes(ServiceReplica replica)
     {
         var nodes = GetServingNodes(replica.OwnMembers);
@@ -120,6 +135,7 @@ internal sealed class ServiceAvailability
         return nodes;
     }
 
+    /// <summary>Returns the nodes on which some replica serves, and clients can reach it by its addresses.</summary>
     private NodeSet GetServingNodes(ClientService service)
     {
         var nodes = NodeSet.Empty;
@@ -179,6 +195,7 @@ internal sealed class ServiceAvailability
     /// </summary>
     private long EstimateRealOutageStart(long from)
     {
+        // Only the simulator's times need this correction.
         if (Truth is not IExactTruth) return from;
         var entries = Truth.Fencing.Entries;
         if (entries.FirstOrDefault(each => each.Kind == FencingKind.Cut && each.Time == from) is not { } powerCut)
@@ -187,7 +204,7 @@ internal sealed class ServiceAvailability
             each.Kind == FencingKind.Asked && each.By == powerCut.By && each.Target == powerCut.Target
                 && each.Time <= from);
 
-        // The agent sleeps for this time before it switches the node off.
+        // The fence agent sleeps for its configured delay before it switches the node off.
         var delay = Truth.Cluster.Fencing.Where(each => each.Targets.Contains(powerCut.Target))
             .Max(each => each.AgentDelay);
         return request is null ? from : Math.Min(request.Time + delay.Ticks, from);

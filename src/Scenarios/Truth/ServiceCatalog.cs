@@ -10,10 +10,16 @@ namespace Ocf.Scenarios;
 /// and order constraints.
 /// </summary>
 /// <remarks>
-/// A part (<see cref="GroupPrefix"/>) is the first members of a group in a role: what a constraint refers to, and what
-/// a service needs. A dependency is met by any one of its parts, and a local one only on the service's own node. An
-/// address is a group that consists of IP addresses. A service has one replica for each of its groups: several for a
-/// globally unique clone, and otherwise one.
+/// For example, the group [fs, db] is ordered after the clone "storage", and the address "vip" is colocated with the
+/// group. The group is then a service that depends on storage, and clients reach it at vip. The terms are:
+/// <list type="bullet">
+/// <item>A part (<see cref="GroupPrefix"/>) is the first N members of a group, in a role. A constraint that names fs
+/// means the part [fs], and a constraint that names db or the group means the part [fs, db].</item>
+/// <item>A dependency lists alternative parts, of which one must run. If the dependency is local, that part must run on
+/// the service's own node.</item>
+/// <item>An address is a group that consists only of IP addresses.</item>
+/// <item>A replica is one group of a service, with its dependencies. Only a globally unique clone has several.</item>
+/// </list>
 /// </remarks>
 internal sealed class ServiceCatalog
 {
@@ -42,10 +48,11 @@ internal sealed class ServiceCatalog
         _addressesByService = cluster.Colocations.SelectMany(GetColocatedAddresses)
             .ToLookup(each => each.Service, each => (each.PrimaryRole, each.Address));
         All = [.. cluster.Groups.Where(IsEnabled).GroupBy(ClientService.GetServiceId).Select(CreateService)];
-        _servicesByResource = All
-            .SelectMany(service => service.Parts.SelectMany(part => part.Members).Select(each => each.Index).Distinct()
-                .Select(resource => (Resource: resource, Service: service)))
-            .ToLookup(each => each.Resource, each => each.Service);
+        var resourceUses =
+            from service in All
+            from resource in service.Parts.SelectMany(part => part.Members).Select(member => member.Index).Distinct()
+            select (Resource: resource, Service: service);
+        _servicesByResource = resourceUses.ToLookup(each => each.Resource, each => each.Service);
     }
 
     /// <summary>All services, except those that the configuration disables.</summary>
@@ -65,6 +72,7 @@ internal sealed class ServiceCatalog
     /// </summary>
     private static IEnumerable<(string Name, GroupPrefix Part)> GetNamedParts(ResourceGroup group)
     {
+        // StartedMembers is the number of members before the group's first disabled member.
         var whole = new GroupPrefix(group, Math.Max(1, group.StartedMembers), Role.Started);
         yield return (group.Id, whole);
         // The id of a globally unique clone names each of its instances.
@@ -79,8 +87,10 @@ internal sealed class ServiceCatalog
         ColocationConstraint colocation)
     {
         var isMandatory = colocation.Score >= Score.Infinity;
-        // An address is useless without the primary, so it depends on it even if it only prefers the primary's node.
+        // An address that merely prefers the node of a promoted instance still depends on that instance, because the
+        // address is useless without it.
         var followsPrimary = colocation is { Score: > 0, PrimaryRole: Role.Promoted };
+        // A colocation by node attribute allows any node with the same value, so its dependency is not local.
         var dependency =
             CreateDependency([colocation.Primary], colocation.PrimaryRole, isLocal: colocation.NodeAttribute is null);
         return from part in _partsByName[colocation.Dependent]

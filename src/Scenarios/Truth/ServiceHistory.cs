@@ -5,6 +5,7 @@ namespace Ocf.Scenarios;
 /// <summary>Where one service has served its clients in a run. Times are ticks.</summary>
 internal sealed class ServiceHistory
 {
+    // Each change in time order. An entry holds until the next one.
     private readonly List<(long At, NodeSet Nodes, bool IsOutage)> _changes = [(0, NodeSet.Empty, false)];
 
     /// <summary>The nodes that serve it now.</summary>
@@ -26,9 +27,10 @@ internal sealed class ServiceHistory
         if (nodes != last.Nodes || isOutage != last.IsOutage) _changes.Add((now, nodes, isOutage));
     }
 
-    /// <param name="now">The end of an outage that still lasts.</param>
+    /// <summary>Returns the outages in time order. One that still lasts ends at <paramref name="now"/>.</summary>
     public IEnumerable<(long From, long Until)> GetOutages(long now) =>
-        from each in _changes.Index()
-        where each.Item.IsOutage
-        select (each.Item.At, each.Index + 1 < _changes.Count ? _changes[each.Index + 1].At : now);
+        from change in _changes.Index()
+        where change.Item.IsOutage
+        let nextIndex = change.Index + 1
+        select (change.Item.At, nextIndex < _changes.Count ? _changes[nextIndex].At : now);
 }

@@ -3,10 +3,11 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Determines when past events can no longer justify an action of the cluster. A cluster may react to a cause long
-/// afterwards: when it regains quorum, when fencing has ended, or after a slow agent. But once it has <em>settled</em>,
-/// by being healthy and idle for some time, nothing has kept it from reacting. That moves the <c>Horizon</c> forward,
-/// and a later stop needs a cause after the horizon.
+/// Determines when past events can no longer justify an action of the cluster. The checkers demand a cause for each
+/// stop of a resource, such as a fault. A cluster may react to a cause long afterwards: when it regains quorum, when
+/// fencing has ended, or after a slow agent. But once it has <em>settled</em>, by being healthy and idle for some time,
+/// nothing has kept it from reacting. That moves the <c>Horizon</c> forward, and a later stop needs a cause after the
+/// horizon.
 /// </summary>
 internal sealed class SettlingTracker
 {
@@ -99,6 +100,10 @@ internal sealed class SettlingTracker
         _monitors[index] = (node, resource, began, now + Math.Min(now - began, TimeSpan.TicksPerSecond));
     }
 
+    /// <summary>Advances the time, and reassesses whether the cluster is calm and fully healthy.</summary>
+    /// <param name="truth">The real state of the run.</param>
+    /// <param name="changed">The aspects of that state that have changed since the last call.</param>
+    /// <param name="commands">The operators' commands so far.</param>
     public void Update(ITruth truth, Aspect changed, CommandHistory commands)
     {
         Advance(truth.Now);
@@ -128,8 +133,8 @@ internal sealed class SettlingTracker
 
     /// <summary>
     /// Returns the start time of the oldest running monitor, or now. A stop waits for a running monitor, so it may have
-    /// been decided when that began, and is judged by the causes of that time. See the scenario
-    /// a-stop-may-wait-for-a-slow-monitor.
+    /// been decided when that monitor began, and is judged by the causes of that time
+    /// (scenario `a-stop-may-wait-for-a-slow-monitor`). Also forgets the monitors that have expired.
     /// </summary>
     private long GetOldestPendingDecisionTime(long now)
     {
@@ -194,8 +199,8 @@ internal sealed class SettlingTracker
     /// <summary>Returns whether the node is impaired, or has been allowed to leave the cluster.</summary>
     private static bool IsImpairedOrLeaving(IExactTruth truth, NodeId node)
     {
-        // Both times require that the node has no fault of its own. WellSince also requires good links to a majority,
-        // and FaultlessSince good links to all running nodes.
+        // Each time is null while the node has a fault of its own. WellSince is also null without good links to a
+        // majority, and FaultlessSince without good links to all running nodes. Either is enough to be unimpaired.
         var isImpaired = truth.WellSince(node) is null && truth.FaultlessSince(node) is null;
         return isImpaired || truth.IsLetGo(node);
     }

@@ -26,7 +26,8 @@ public sealed class TransactionLedger
     // The branches that were in doubt when an operator gave up the cluster's history. Their outcomes may be lost.
     private readonly HashSet<string> _orphanedBranches = [];
 
-    // The domains that the current history knows: a branch of each has ended since the history was last given up.
+    // The transaction domains that the cluster's current history knows. A domain is added when one of its branches
+    // ends, and the set is cleared when the history is given up.
     private readonly HashSet<string> _liveDomains = [];
 
     /// <summary>A sentence about the first violation, or null.</summary>
@@ -63,12 +64,14 @@ public sealed class TransactionLedger
     /// <summary>Records that a branch is prepared, and now waits for a decision.</summary>
     public void Prepared(string store, string branch, long now) => _preparedAt.Add(FormatBranchKey(store, branch), now);
 
+    /// <summary>Records that a store has committed a branch.</summary>
     public void Committed(string store, string branch, long now)
     {
         _committed.Add(FormatBranchKey(store, branch));
         EndBranch(store, branch, isCommitted: true, now);
     }
 
+    /// <summary>Records that a store has rolled back a branch.</summary>
     public void RolledBack(string store, string branch, long now) => EndBranch(store, branch, isCommitted: false, now);
 
     /// <summary>
@@ -106,6 +109,9 @@ public sealed class TransactionLedger
 
         // A branch's id begins with the id of its transaction.
         var transaction = branch[..branch.IndexOf(TransactionEntries.Separator)];
+
+        // After the history was given up, a store may roll back a branch of a committed transaction, because the
+        // outcome is lost. That case is recorded separately, and not as a violation.
         var isOrphanRolledBack = !isCommitted && _orphanedBranches.Contains(FormatBranchKey(store, branch));
         if (isOrphanRolledBack && _outcomes.GetValueOrDefault(transaction) is { IsCommitted: true })
             LostOutcome ??= $"{transaction} is committed, and {store} has rolled it back after a recovery";

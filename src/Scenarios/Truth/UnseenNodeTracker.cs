@@ -36,6 +36,7 @@ internal sealed class UnseenNodeTracker
             seenNodes.Update(exact, node);
         }
 
+        // A quorate partition assumes that a node is off if none of its members has seen that node.
         foreach (var node in members)
         {
             if (!truth.Quorate(node) || truth.ViewOf(node) is not { } view) continue;
@@ -47,7 +48,8 @@ internal sealed class UnseenNodeTracker
 
     /// <summary>
     /// Models which nodes one member must remember having seen. These are the nodes in its views since its boot, and
-    /// the nodes that had already dropped out of its view before the boot.
+    /// the nodes that had already dropped out of its view before the boot. For example, if n1 reboots while n2 is in
+    /// its view and n3 is already lost, then n1 must still remember n3, but may forget n2.
     /// </summary>
     private sealed class Memory(int disk)
     {
@@ -67,6 +69,7 @@ internal sealed class UnseenNodeTracker
 
         public void Update(IExactTruth truth, NodeId node)
         {
+            // This is false while _healthySince is null.
             var hasPersistedView = truth.Now - _healthySince > PersistDelayTicks;
             if (hasPersistedView)
             {
@@ -74,7 +77,7 @@ internal sealed class UnseenNodeTracker
                 _seenAfterReboot = Seen - _nodesInView;
             }
 
-            var isOffOrLeaving = !truth.HasPower(node) || truth.IsLetGo(node);
+            var isOffOrLeaving = !truth.HasPower(node) || truth.IsLetGo(node); // IsLetGo: allowed to leave cleanly.
             if (isOffOrLeaving) _seenAfterRestart = _seenAfterReboot;
 
             // Without a view the daemon is down or starting, so the member knows only what it has persisted.

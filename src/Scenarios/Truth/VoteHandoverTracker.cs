@@ -9,13 +9,17 @@ namespace Ocf.Scenarios;
 /// the vote that breaks a tie to the nodes that stay, which are called heirs. The handover holds until a later view
 /// cancels it.
 /// </summary>
+/// <remarks>
+/// For example, n1 and n2 have one vote each, and n1 wins ties. If n1 shuts down, it makes n2 its heir, so n2 keeps
+/// quorum alone. "lms" is the arbiter's last-man-standing algorithm.
+/// </remarks>
 internal sealed class VoteHandoverTracker
 {
     private readonly List<HandoverWanted> _activeHandovers = [];
 
     /// <summary>
-    /// Records new handovers. One counts only if it comes from a quorate view in which another member was allowed to
-    /// leave or has detached.
+    /// Records the handovers that nodes have just requested. A handover counts only if it comes from a quorate view in
+    /// which a member other than the heirs was allowed to leave or has detached.
     /// </summary>
     public void Update(IExactTruth truth)
     {
@@ -41,8 +45,7 @@ internal sealed class VoteHandoverTracker
     }
 
     /// <summary>
-    /// Returns whether the view holds a vote that an earlier view handed over. It needs one heir to win a tie, and all
-    /// heirs under the lms algorithm.
+    /// Returns whether the view holds a vote that an earlier view handed over; see <see cref="HoldsVoteOfHeirs"/>.
     /// </summary>
     public bool HoldsHandedOverVote(View view, ClusterConfiguration file) =>
         (file.Quorum.AutoTieBreaker is not null || file.Quorum.Witness is not null)
@@ -62,8 +65,8 @@ internal sealed class VoteHandoverTracker
         (nodes & file.MemberNodes).Where(node => file.Nodes[node.Index].Votes > 0);
 
     /// <summary>
-    /// Returns whether the nodes hold the vote that was handed to the heirs. Under the lms (last man standing)
-    /// algorithm that takes all voting heirs. Otherwise it takes the heir that breaks ties, or else the lowest voter.
+    /// Returns whether the nodes hold the vote that was handed to the heirs. Under the lms algorithm they need all
+    /// voting heirs. Otherwise they need the heir that <c>auto-tie-breaker</c> names, or else the lowest voting heir.
     /// </summary>
     private static bool HoldsVoteOfHeirs(NodeSet nodes, NodeSet heirs, ClusterConfiguration file)
     {

@@ -31,11 +31,22 @@ internal static class VoteMajority
     /// Returns a positive number if plug-ins break a tie in favour of the nodes, and a negative one if against them.
     /// Zero if there is no tie or no preference.
     /// </summary>
-    public static int GetPlugInTiePreference(NodeSet nodes, NodeSet voters, ClusterConfiguration cluster) =>
-        cluster.Components.OfType<ComponentKind>().Sum(kind =>
-            kind.TieBreaker is { } rule && CountVoteMargin(nodes, voters, cluster) == 0
-                ? rule.Decide(nodes & voters, voters - nodes) - rule.Decide(voters - nodes, nodes & voters)
-                : 0);
+    public static int GetPlugInTiePreference(NodeSet nodes, NodeSet voters, ClusterConfiguration cluster)
+    {
+        var ownHalf = nodes & voters;
+        var otherHalf = voters - nodes;
+        var preference = 0;
+        foreach (var kind in cluster.Components.OfType<ComponentKind>())
+        {
+            if (kind.TieBreaker is not { } rule) continue;
+            var isTie = CountVoteMargin(nodes, voters, cluster) == 0;
+            // The rule is asked about both halves. Its answers are ordered from worst to best, so the difference is
+            // positive if it prefers the own half.
+            if (isTie) preference += rule.Decide(ownHalf, otherHalf) - rule.Decide(otherHalf, ownHalf);
+        }
+
+        return preference;
+    }
 
     public static bool HasZones(ClusterConfiguration cluster)
     {
@@ -51,6 +62,7 @@ internal static class VoteMajority
     /// </summary>
     public static NodeSet FindAutoTieBreaker(NodeSet members, ClusterConfiguration cluster)
     {
+        // One set for each voting member, in the order of the node numbers.
         var singleVoterSets = (members & cluster.MemberNodes).Where(node => cluster.Nodes[node.Index].Votes > 0)
             .Select(NodeSet.Of);
         return cluster.Quorum.AutoTieBreaker?.Nodes switch
@@ -58,9 +70,16 @@ internal static class VoteMajority
             null => NodeSet.Empty,
             [WitnessOptions.Lowest] => singleVoterSets.FirstOrDefault(),
             [WitnessOptions.Highest] => singleVoterSets.LastOrDefault(),
-            // The first named node that is a voting member, or else the first named node.
-            var names => names.SelectMany(name => singleVoterSets.Where(each => cluster.NameOf(each.Lowest) == name))
-                .FirstOrDefault(cluster.MemberNodes.Where(node => cluster.NameOf(node) == names[0])),
+            var names => FindNamedNode(names),
         };
+
+        // Returns the first named node that is a voting member, or else the first named node.
+        NodeSet FindNamedNode(IReadOnlyList<string> nodeNames)
+        {
+            var namedVoters =
+                nodeNames.SelectMany(name => singleVoterSets.Where(each => cluster.NameOf(each.Lowest) == name));
+            var firstNamedNode = cluster.MemberNodes.Where(node => cluster.NameOf(node) == nodeNames[0]);
+            return namedVoters.FirstOrDefault(defaultValue: firstNamedNode);
+        }
     }
 }

@@ -8,9 +8,9 @@ namespace Ocf.Scenarios;
 
 /// <summary>A verb that sets a node attribute, as a resource agent or an operator on that node would.</summary>
 /// <remarks>
-/// A name of the form <c>promotion-ban/CLONE</c> is special: the node then bans all other nodes from that clone's
-/// promoted role. <c>IsTransient</c> makes the attribute last until the next boot, and <c>Dampen</c> is how long the
-/// node waits for further changes before it commits one.
+/// <c>IsTransient</c> makes the attribute last until the next boot. <c>Dampen</c> is how long the node waits for
+/// further changes before it commits one. A name of the form <c>promotion-ban/CLONE</c> is special: the node then bans
+/// all other nodes from that clone's promoted role.
 /// </remarks>
 public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bool IsTransient, TimeSpan Dampen)
     : DirectVerb
@@ -75,6 +75,7 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
+    /// <summary>Sets the attribute on the selected nodes, and returns an action that removes it again.</summary>
     internal override Action Execute(IScenarioHost stage)
     {
         if (ParseBannedGroup(Name) is { } group)
@@ -99,6 +100,7 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
     {
         var owner = stage.Cluster.NameOf(node);
         var ban = new PromotionBan(group, $"ban-by-{owner}", [owner], Source: "");
+        // A PromotionBan lists the nodes that are exempt from it, which here is only the node that sets it.
         var command = $"attribute {Name}";
         if (stage.Facts.ViewOf(node) is not { Level: >= FeatureLevel.PromotionBans })
         {
@@ -137,14 +139,18 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
         var cluster = draw.Cluster;
         // Collect the attributes that placement depends on. Skip those that the cluster sets itself: the built-in ones,
         // which begin with '#', and "routers".
-        var names = cluster.Locations.SelectMany(each => each.Rules).SelectMany(GetAttributeNames)
-            .Concat(cluster.Colocations.Select(each => each.NodeAttribute))
+        var namesInRules = cluster.Locations.SelectMany(each => each.Rules).SelectMany(GetAttributeNames);
+        var namesInColocations = cluster.Colocations.Select(each => each.NodeAttribute);
+        var names = namesInRules.Concat(namesInColocations)
             .OfType<string>().Where(name => !name.StartsWith('#') && name != "routers").ToList();
+
+        // The health attribute affects placement under a health strategy. It is also the fallback if no other does.
         if (cluster.Properties.NodeHealthStrategy != NodeHealthStrategy.None || names.Count == 0)
             names.Add(HealthAttribute);
         var name = draw.OneOf<string>([.. names]);
         var value = name == HealthAttribute ? draw.OneOf("red", "yellow", "green") : draw.OneOf("0", "2", "100");
-        // A dampened removal is lost if its node dies, which is harmless only for an attribute that a reboot clears.
+        // Dampen only transient attributes. If a node dies while it delays a removal, the removal is lost, which is
+        // harmless only if the reboot clears the attribute anyway.
         var isTransient = draw.CoinFlip;
         var dampen = TimeSpan.FromSeconds(isTransient ? draw.OneOf(0, 0, 1) : 0);
         return new Attribute(draw.Node, name, value, isTransient, dampen);
@@ -171,6 +177,7 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
         if (ParseBannedGroup(name ?? "") is { } id)
         {
             var hasOtherKeys = attributeValue != DefaultValue || isTransient || dampenNode is not null;
+            // The groups of an anonymous clone, whose instances are interchangeable, have no instance number.
             var isAnonymousPromotable =
                 reading.Cluster.Groups.Any(each => each.Id == id && each is { IsPromotable: true, Instance: null });
             if (hasOtherKeys || !isAnonymousPromotable)

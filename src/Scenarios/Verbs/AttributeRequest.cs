@@ -12,7 +12,8 @@ internal sealed class AttributeRequest(IScenarioHost stage, string command, SetA
 {
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
 
-    // Returns false once a later change of the same attribute or ticket has superseded this one.
+    // RecordChangeRequest makes this the newest change of its attribute or ticket. The function that it returns gives
+    // false once a later change has superseded this one.
     private readonly Func<bool> _isNewest = stage.Injector.OperatorIntent.RecordChangeRequest(request.Name.Key);
     private Told? _lastReported;
 
@@ -22,7 +23,9 @@ internal sealed class AttributeRequest(IScenarioHost stage, string command, SetA
             stage.Injector.SendRequest(node, request, answer => Report(node, answer));
     }
 
-    /// <summary>Sends the request to a node with quorum, and retries until it is committed.</summary>
+    /// <summary>
+    /// Sends the request to a node with quorum, and retries until it is committed, rejected as invalid, or superseded.
+    /// </summary>
     /// <param name="preferredNode">The preferred node, which is used whenever it is up.</param>
     public void SendUntilCommitted(NodeId? preferredNode = null)
     {

@@ -2,7 +2,10 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>A verb that keeps a group off these nodes, until <see cref="Unmove"/>.</summary>
+/// <summary>A scenario step that keeps a resource group off the nodes, until an <see cref="Unmove"/> step.</summary>
+/// <param name="Group">The index of the group in the cluster's configuration.</param>
+/// <param name="Nodes">The nodes on which the group may not run.</param>
+/// <param name="Lifetime">The time after which the cluster lifts the ban by itself; zero for never.</param>
 internal sealed record Ban(int Group, NodeSelector Nodes, TimeSpan Lifetime) : DirectVerb
 {
     internal static VerbKind Definition { get; } = new(
@@ -25,6 +28,7 @@ internal sealed record Ban(int Group, NodeSelector Nodes, TimeSpan Lifetime) : D
         Read)
     {
         For = UseOfFor.Allowed,
+        // A swarm draws this verb as a random fault. One ban in three has a lifetime, of three seconds.
         Faults =
         [
             ChaosKind.ForCommand(

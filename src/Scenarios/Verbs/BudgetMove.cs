@@ -4,13 +4,13 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// A kind of step that a run with a <see cref="FaultBudget"/> can choose: a fault, or a repair such as a power-on.
+/// A kind of step that a run with a <see cref="FaultBudget"/> can choose: a fault, or a repair such as a power-on. The
+/// "calm time" below is the budget's <c>CalmTime</c>: the quiet period after which the run makes its next move.
 /// </summary>
 /// <param name="FindTargets">Returns the targets: each is a set of nodes to which the move can be applied now.</param>
 /// <param name="CreateVerb">
 /// Creates an ordinary verb, so that the move is reported, checked and shrunk like a written step.
 /// </param>
-/// <remarks>The "calm time" is the budget's wait between two moves.</remarks>
 internal sealed record BudgetMove(
     string Name,
     string Description,
@@ -52,6 +52,7 @@ internal sealed record BudgetMove(
         FindObstacle = RequirePeers,
     };
 
+    /// <summary>The moves that count as faults. The repairs are <c>PowerOnMove</c> and <c>HealMove</c>.</summary>
     public static IReadOnlyList<BudgetMove> Faults { get; } =
     [
         new("crash", "Machines lose their power, until they are switched on.",
@@ -116,17 +117,23 @@ internal sealed record BudgetMove(
     };
 
     /// <summary>
-    /// Returns whether an operator can recover the cluster from this node. Only a view's coordinator qualifies, because
-    /// all members would do the same.
+    /// Returns whether an operator can recover the cluster from this node: it has no quorum, some members are absent
+    /// from its view, and all of them are off. Only the view's coordinator is offered, because a recovery from any
+    /// other member of the view would have the same effect.
     /// </summary>
-    private static bool CanRecover(IScenarioHost stage, NodeId node) =>
-        stage.Facts.ViewOf(node) is { } view && view.Coordinator == node && !stage.Facts.Quorate(node)
-        && stage.Cluster.MemberNodes - view.Nodes is { IsEmpty: false } absent
-        && absent.Where(stage.Facts.HasPower).IsEmpty;
+    private static bool CanRecover(IScenarioHost stage, NodeId node)
+    {
+        if (stage.Facts.ViewOf(node) is not { } view) return false;
+        if (view.Coordinator != node || stage.Facts.Quorate(node)) return false;
+        var absent = stage.Cluster.MemberNodes - view.Nodes;
+        return !absent.IsEmpty && absent.Where(stage.Facts.HasPower).IsEmpty;
+    }
 
+    /// <summary>Returns the obstacle for a move that needs several members, or null if the cluster has them.</summary>
     private static string? RequirePeers(ClusterConfiguration cluster) =>
         cluster.MemberNodes.Count > 1 ? null : "one node only";
 
+    /// <summary>Returns the indexes of the resource groups that are enabled (<c>Started</c>) and managed.</summary>
     private static IEnumerable<int> FindManagedGroups(ClusterConfiguration cluster) =>
         from each in cluster.Groups where each.Started && each.IsLookedAfter select each.Index;
 
@@ -134,8 +141,8 @@ internal sealed record BudgetMove(
         stage.Cluster.MemberNodes.Where(predicate);
 
     /// <summary>
-    /// Returns the targets of a move that needs no choice of nodes: a single one, or none if the move is impossible
-    /// now.
+    /// Returns the targets of a move that needs no choice of nodes. The only target is the set of all members, and
+    /// there is no target if the move is impossible now.
     /// </summary>
     private static NodeSet[] SingleTargetIf(IScenarioHost stage, bool isPossible) =>
         isPossible ? [stage.Cluster.MemberNodes] : [];

@@ -20,6 +20,7 @@ public sealed record ChangeLink(LinkRule Rule) : DirectVerb
     {
         For = UseOfFor.Allowed,
         Cures = ["heal"],
+        // The faults that a swarm can draw at random.
         Faults =
         [
             CreateFaultKind("slow-link", "Packets are delayed.", weight: 5, change => change.Latency is not null,
@@ -87,16 +88,19 @@ public sealed record ChangeLink(LinkRule Rule) : DirectVerb
         };
     }
 
+    /// <summary>Defines a kind of random fault: how to recognize its steps, and how a swarm draws one.</summary>
     private static ChaosKind CreateFaultKind(
         string name, string description, int weight, Predicate<LinkChange> matches,
         Func<ChaosDraw, LinkChange> drawChange) =>
         new(
             name, description, weight, ChaosNeeds.TwoNodes, IsSafe: true,
             verb => verb is ChangeLink link && matches(link.Rule.Change),
-            draw => new(
-                new ChangeLink(
-                    new LinkRule(
-                        draw.OneOf(draw.Node, NodeSelector.All), draw.OneOf(draw.RandomNode, NodeSelector.All),
-                        draw.CoinFlip, drawChange(draw))),
-                draw.Lasts(leastMs: 500, mostMs: 25_000)));
+            draw =>
+            {
+                var senders = draw.OneOf(draw.Node, NodeSelector.All);
+                var receivers = draw.OneOf(draw.RandomNode, NodeSelector.All);
+                var isBothWays = draw.CoinFlip;
+                var rule = new LinkRule(senders, receivers, isBothWays, drawChange(draw));
+                return new(new ChangeLink(rule), draw.Lasts(leastMs: 500, mostMs: 25_000));
+            });
 }

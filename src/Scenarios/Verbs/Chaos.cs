@@ -5,8 +5,8 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// A verb that injects a swarm of random faults for the duration of <see cref="Step.For"/>. The seed chooses which
 /// kinds are enabled in this run and how frequent they are. Faults then come at exponentially distributed intervals,
-/// each with a random target and duration. All of them end with the swarm, and from then on the cluster must make
-/// progress.
+/// each with a random target and duration. When the time is over, these faults end, and <paramref name="Then"/>
+/// decides what is repaired. From then on the cluster must make progress.
 /// </summary>
 /// <param name="Mix">The kinds to choose from, with their relative weights.</param>
 /// <param name="MeanGap">

@@ -3,9 +3,9 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Executes one <see cref="Chaos"/>: chooses the enabled kinds, injects random faults until its time is over, and then
-/// heals the cluster. It acts only through ordinary verbs, so that its faults are reported, undone and shrunk like
-/// those written in a scenario.
+/// Executes one <see cref="Chaos"/> step of a scenario: chooses the kinds of fault to enable, injects random faults
+/// until the step's time is over, and then heals the cluster. It acts only through ordinary verbs, so that its faults
+/// are reported, undone and minimized after a failure just like those written in a scenario.
 /// </summary>
 /// <remarks>
 /// Depending on <c>Chaos.Then</c>, the end leaves the faults in place, heals all nodes, heals all but one that stays
@@ -91,8 +91,8 @@ internal sealed class ChaosRun(StepExecution run, Chaos chaos, Action onDone)
 
     /// <summary>
     /// Limits disk damage to a minority of the nodes. Once that limit is reached, the same nodes are hit again. A node
-    /// with a damaged store may never start again, so the limit applies whenever progress is required at the end. It
-    /// always applies to replaced disks, because a cluster cannot remember more than its disks do.
+    /// with a damaged store may never start again, so the limit applies whenever the cluster must recover after the
+    /// chaos. For replaced disks the limit always applies, because replacing most disks would lose committed data.
     /// </summary>
     private DiskFault LimitDiskDamage(DiskFault damage)
     {
@@ -115,8 +115,8 @@ internal sealed class ChaosRun(StepExecution run, Chaos chaos, Action onDone)
     }
 
     /// <summary>
-    /// Like <see cref="HasEnoughVotes"/>, but considers <c>wait-for-all</c>, with which some members can keep quorum
-    /// but may be unable to gain it.
+    /// Like <see cref="HasEnoughVotes"/>, but considers <c>wait-for-all</c>, which two-node mode implies. With that
+    /// option, a subset of the members can keep quorum but cannot gain it.
     /// </summary>
     private bool CanHaveQuorum(NodeSet nodes)
     {
@@ -130,6 +130,7 @@ internal sealed class ChaosRun(StepExecution run, Chaos chaos, Action onDone)
 
     private ChaosKind ChooseRandomKind()
     {
+        // Pick a kind with a probability in proportion to its weight.
         var sum = 0;
         foreach (var share in _enabledKinds) sum += share.Weight;
         var drawn = _random.Below(sum);
@@ -246,6 +247,7 @@ internal sealed class ChaosRun(StepExecution run, Chaos chaos, Action onDone)
         if (!poweredOff.IsEmpty) RunVerb(new PowerOn(NodeSelector.Of(poweredOff)));
     }
 
+    /// <summary>Starts the core's nodes that are down, now and once more after <c>RequestDrainTime</c>.</summary>
     private void RecoverCore(NodeSet core)
     {
         StartCoreNodes(core);

@@ -28,6 +28,7 @@ public sealed class ClientCommand
             examples:
               - n1
             """,
+            // Parses the verb's value, which selects the nodes.
             (reading, value) => reading.ReadNodes(value) is { } nodes ? new GiveCommand(this, nodes) : null);
     }
 

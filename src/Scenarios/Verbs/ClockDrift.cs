@@ -21,7 +21,9 @@ public sealed record ClockDrift(NodeSelector Nodes, int RatePpm) : DirectVerb
         (reading, value) => reading.ReadNodeMapping(
             value, (nodes, drift) => new ClockDrift(nodes, reading.Values.RatePpm(drift.Require("rate"), "'rate'"))))
     {
+        // A step may give "for", the time after which the drift is undone.
         For = UseOfFor.Allowed,
+        // The fault that a swarm may draw: a drift of up to 5% in either direction, for 1 to 25 seconds.
         Faults =
         [
             new("clock-drift", "A clock runs too fast or too slow.", Weight: 3, ChaosNeeds.Nodes, IsSafe: true,
@@ -44,6 +46,7 @@ public sealed record ClockDrift(NodeSelector Nodes, int RatePpm) : DirectVerb
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
+    /// <summary>Sets the drift of each node, and returns an action that restores the previous rates.</summary>
     internal override Action Execute(IScenarioHost stage)
     {
         var undoActions = new List<Action>();

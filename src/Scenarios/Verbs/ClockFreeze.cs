@@ -18,6 +18,7 @@ public sealed record ClockFreeze(NodeSelector Nodes) : DirectVerb
     {
         For = UseOfFor.Needed,
         ForSays = "how long the clocks stand still",
+        // How a swarm generates this verb: as a fault on one node that lasts from 0.1 to 20 seconds.
         Faults =
         [
             new(
@@ -42,6 +43,7 @@ public sealed record ClockFreeze(NodeSelector Nodes) : DirectVerb
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [new ClockFreeze(resolver.ResolveRunning(Nodes))];
 
+    /// <summary>Freezes the clocks, and returns the action that lets them run again.</summary>
     internal override Action Execute(IScenarioHost stage)
     {
         foreach (var node in Nodes.Named) stage.Injector.FreezeClock(node);

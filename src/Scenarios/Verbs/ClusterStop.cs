@@ -2,7 +2,9 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>A verb that runs <c>ocf cluster stop --all</c> on these nodes.</summary>
+/// <summary>
+/// The scenario verb (kind of step) <c>cluster-stop</c>, which runs <c>ocf cluster stop --all</c> on the given nodes.
+/// </summary>
 internal sealed record ClusterStop(NodeSelector Nodes) : DirectVerb
 {
     private const string Command = "cluster stop";
@@ -35,6 +37,7 @@ internal sealed record ClusterStop(NodeSelector Nodes) : DirectVerb
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [new ClusterStop(resolver.ResolveRunning(Nodes))];
 
+    /// <summary>Sends the command, and returns the action that undoes it when the step's 'for' time ends.</summary>
     internal override Action Execute(IScenarioHost stage)
     {
         var running = stage.Cluster.AllNodes.Where(stage.Facts.IsUp);
@@ -52,7 +55,7 @@ internal sealed record ClusterStop(NodeSelector Nodes) : DirectVerb
             });
         }
 
-        // The end of 'for' starts each node that was running, once it has left.
+        // Restart the nodes that were running before the command, each as soon as it has left the cluster.
         return () => stage.StartAfterLeaving(running);
     }
 }

@@ -25,7 +25,8 @@ public sealed record Crash(NodeSelector Nodes, SpanDistribution? DownFor, bool L
     {
         For = UseOfFor.DownFor,
         Cures = ["restart", "power-on"],
-        // The random crashes of a single machine lose their unsynced writes three times in four.
+        // The faults that a swarm can generate. Each has two functions: the first recognises a verb of that kind, and
+        // the second generates one. "Between(0, 3) > 0" loses the unsynced writes three times in four.
         Faults =
         [
             new(

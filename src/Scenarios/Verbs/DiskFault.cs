@@ -123,6 +123,7 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
     /// <summary>Whether the node restarts on another disk, which lacks the promises that it had persisted.</summary>
     internal bool IsDiskReplacement => ReplacesDisk(How);
 
+    /// <summary>The part of the cluster that the fault makes unavailable. A tolerably slow disk fails none.</summary>
     internal override FailureDomain Domain => How switch
     {
         DiskFaultKind.None => FailureDomain.None,
@@ -148,12 +149,14 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
         .AddSpan("takes", Takes == SpanDistribution.Zero ? null : Takes)
         .Mapping;
 
+    /// <summary>Chooses the concrete nodes, and for a disk replacement draws the downtime.</summary>
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => IsDiskReplacement
         ? resolver.CreateVerbsWithDowntime(
             resolver.ResolveAny(Nodes), Takes,
             (nodes, downtime) => this with { Nodes = nodes, Takes = downtime ?? SpanDistribution.Zero })
         : [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
+    /// <summary>Injects the fault, and returns the action that undoes it.</summary>
     internal override Action Execute(IScenarioHost stage)
     {
         if (IsDiskReplacement)
@@ -232,12 +235,13 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
         return fault;
     }
 
+    /// <summary>Declares a kind of disk fault that a swarm can generate, with the ranges of its random times.</summary>
     private static ChaosKind CreateFaultKind(string name, string description, int weight, DiskFaultKind how) => new(
         name, description, weight, ChaosNeeds.Nodes,
         // No cluster stays safe if a disk silently loses writes that it has confirmed.
         IsSafe: how is not (DiskFaultKind.LoseSync or DiskFaultKind.RotTail),
-        verb => verb is DiskFault fault && fault.How == how,
-        draw =>
+        Is: verb => verb is DiskFault fault && fault.How == how,
+        Draw: draw =>
         {
             var duration = how switch
             {

@@ -16,8 +16,10 @@ public sealed record Drop(NodeSelector From, NodeSelector To, bool BothWays) : D
         """,
         Read)
     {
-        For = UseOfFor.Allowed,
-        Cures = ["heal"],
+        For = UseOfFor.Allowed, // The step may have a 'for', which limits the fault's duration.
+        Cures = ["heal"], // The verbs that end the fault.
+
+        // How a swarm recognises this fault, and how it generates one.
         Faults =
         [
             new(

@@ -1,7 +1,8 @@
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// A verb that injects a fault into a copy of a database under Ocf's own agent, while its machine and its agent work.
+/// The scenario step <c>fail-database</c>, which injects a fault into copies of a database that Ocf's PostgreSQL agent
+/// manages. The machine and the agent keep working.
 /// </summary>
 /// <param name="Resource">Index in <c>ClusterConfiguration.Resources</c>.</param>
 internal sealed record FailDatabase(int Resource, NodeSelector Nodes, DatabaseFault Fault) : DirectVerb
@@ -56,11 +57,13 @@ internal sealed record FailDatabase(int Resource, NodeSelector Nodes, DatabaseFa
         """,
         Read)
     {
+        // The step may have a 'for' time, after which the fault ends.
         For = UseOfFor.Allowed,
     };
 
     public override VerbKind Kind => Definition;
 
+    /// <summary>A rollback happens once. Every other fault lasts until the step ends it.</summary>
     public override Lasting Lasts => Fault == DatabaseFault.RolledBack ? Lasting.AtOnce : Lasting.UntilEnded;
 
     internal override IReadOnlyList<Act> RequiredOperations => [Act.BreakDatabase];
@@ -81,6 +84,7 @@ internal sealed record FailDatabase(int Resource, NodeSelector Nodes, DatabaseFa
     internal override bool? HasEffectOn(IFacts facts) =>
         facts is ITruth truth && !truth.Cluster.Resources[Resource].IsDatabase ? false : null;
 
+    /// <summary>Injects the fault, and returns the action that ends it.</summary>
     internal override Action Execute(IScenarioHost stage)
     {
         var fault = $"the fault {Words.Of(FaultNames, Fault)} of {stage.Cluster.Resources[Resource].Id}";

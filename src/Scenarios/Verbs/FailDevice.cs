@@ -2,7 +2,7 @@ using Ocf.Configuration;
 
 namespace Ocf.Scenarios;
 
-/// <summary>A verb that makes a fence device faulty.</summary>
+/// <summary>A scenario step (<c>fail-device</c>) that makes a fence device, or "power switch", faulty.</summary>
 /// <param name="Device">Index in <c>ClusterConfiguration.Fencing</c>.</param>
 /// <param name="Count">
 /// The number of affected requests, or null for all until <see cref="Step.For"/> has passed.
@@ -77,7 +77,9 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
         Read)
     {
         For = UseOfFor.Allowed,
+        // An empty list says that the fault can keep the cluster from forming, and that no other verb repairs it.
         Cures = [],
+        // The faults that a swarm can draw at random. No cluster can stay safe under a fault with isSafe: false.
         Faults =
         [
             CreateFaultKind(
@@ -117,6 +119,7 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
 
     public override Lasting Lasts => Count is null ? Lasting.UntilEnded : Lasting.AtOnce;
 
+    /// <summary>The part of the cluster that the fault makes unavailable.</summary>
     internal override FailureDomain Domain => How switch
     {
         DeviceFaultKind.BoardDead => FailureDomain.None,
@@ -188,7 +191,7 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
     }
 
     /// <summary>
-    /// Returns the agent that the fault requires and the device does not have, or null if the fault is possible.
+    /// Returns the name of the agent that this kind of fault needs, if the device has another; otherwise null.
     /// </summary>
     private static string? FindRequiredAgentIfMissing(FencingDevice device, DeviceFaultKind how) => how switch
     {
@@ -211,14 +214,20 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
         return -1;
     }
 
+    /// <summary>Defines a kind of random fault: how to recognize its steps, and how a swarm draws one.</summary>
     private static ChaosKind CreateFaultKind(
-        string name, string description, int weight, bool isSafe, DeviceFaultKind how) => new(
-        name, description, weight, ChaosNeeds.Switches, isSafe, verb => verb is FailDevice fault && fault.How == how,
-        draw => new(
-            new FailDevice(
-                draw.Device, how, Count: draw.OneOf<int?>(1, 2, null),
-                how is DeviceFaultKind.Slow or DeviceFaultKind.Late
-                    ? draw.UpTo(leastMs: 500, mostMs: 70_000)
-                    : SpanDistribution.Zero),
-            draw.Lasts(leastMs: 1_000, mostMs: 25_000)));
+        string name, string description, int weight, bool isSafe, DeviceFaultKind how)
+    {
+        var needsDelay = how is DeviceFaultKind.Slow or DeviceFaultKind.Late;
+        return new(
+            name, description, weight, ChaosNeeds.Switches, isSafe,
+            verb => verb is FailDevice fault && fault.How == how,
+            draw =>
+            {
+                var device = draw.Device;
+                var count = draw.OneOf<int?>(1, 2, null);
+                var delay = needsDelay ? draw.UpTo(leastMs: 500, mostMs: 70_000) : SpanDistribution.Zero;
+                return new(new FailDevice(device, how, count, delay), draw.Lasts(leastMs: 1_000, mostMs: 25_000));
+            });
+    }
 }

@@ -102,6 +102,7 @@ public sealed record FailResource(
         Read)
     {
         For = UseOfFor.Allowed,
+        // An empty list, unlike null, says that this fault can keep the cluster from forming. No other verb repairs it.
         Cures = [],
         Faults = AgentFaults.Kinds,
     };

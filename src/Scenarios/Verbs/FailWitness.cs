@@ -113,6 +113,7 @@ internal sealed record FailWitness(WitnessFault Fault) : DirectVerb
         };
     }
 
+    /// <summary>Whether the fault can be limited to some nodes with <c>from</c>.</summary>
     private static bool CanTargetNodes(WitnessFaultKind how) =>
         how is WitnessFaultKind.Hang or WitnessFaultKind.Cut or WitnessFaultKind.Slow or WitnessFaultKind.Heuristics;
 
@@ -148,6 +149,7 @@ internal sealed record FailWitness(WitnessFault Fault) : DirectVerb
         return new FailWitness(witnessFault) { From = from ?? NodeSelector.All };
     }
 
+    /// <summary>Defines a kind of fault for swarms: how to recognize its verb, and how to draw one at random.</summary>
     private static ChaosKind CreateFaultKind(string name, string description, int weight, WitnessFaultKind how) => new(
         name, description, weight, ChaosNeeds.Witness, IsSafe: true,
         verb => verb is FailWitness failWitness && failWitness.Fault.Kind == how,

@@ -72,8 +72,8 @@ internal sealed record FaultBudget(
         """,
         Read)
     {
-        Role = VerbRole.Course,
-        HoldsUp = true,
+        Role = VerbRole.Course, // The verb controls the flow of the run, and executes other verbs.
+        HoldsUp = true, // The scenario's next step waits until this verb has ended.
     };
 
     public override VerbKind Kind => Definition;
@@ -100,6 +100,7 @@ internal sealed record FaultBudget(
 
     internal override void Run(StepExecution run, Action onDone) => new FaultBudgetRun(run, this, onDone).Begin();
 
+    /// <summary>Returns a transition's name without its prefix, such as <c>vote</c> for <c>at_vote</c>.</summary>
     private static string GetShortName(Transition transition) => transition.Name["at_".Length..];
 
     private static FaultBudget? Read(VerbParseContext reading, YamlNode value)
@@ -125,6 +126,7 @@ internal sealed record FaultBudget(
         return new FaultBudget(faults, mix, transitions, calm);
     }
 
+    /// <summary>Reads a list of names, and returns the distinct choices that they name.</summary>
     private static T[] ReadChoices<T>(
         VerbParseContext reading, YamlNode? list, string keyName, IReadOnlyList<T> choices, Func<T, string> nameOf)
         where T : class

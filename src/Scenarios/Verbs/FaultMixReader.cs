@@ -21,6 +21,9 @@ internal sealed class FaultMixReader(VerbParseContext reading)
         return mix;
     }
 
+    /// <summary>
+    /// Reads the value of <c>mix</c>: the word <c>operators</c>, a mapping from kinds to weights, or a list of kinds.
+    /// </summary>
     public IReadOnlyList<ChaosShare> Read(YamlNode node)
     {
         if (node is YamlScalar { Value: "operators" }) return GetOperatorMix();
@@ -67,6 +70,7 @@ internal sealed class FaultMixReader(VerbParseContext reading)
             new ChaosShare(kind, reading.Values.Number(weight, $"'{name.Value}'", kind.Weight, min: 1, MaxWeight)));
     }
 
+    /// <summary>Completes the sentence "the cluster has…" with what keeps this kind of fault from happening.</summary>
     private static string DescribeObstacle(ChaosKind kind) => kind.Needs switch
     {
         ChaosNeeds.Switches => "no fencing device",

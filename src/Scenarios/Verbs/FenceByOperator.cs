@@ -1,6 +1,9 @@
 namespace Ocf.Scenarios;
 
-/// <summary>A verb that sends <c>ocf fence NODE</c> once to another member with quorum.</summary>
+/// <summary>
+/// The scenario verb <c>fence</c>: an operator has nodes fenced. For each node, it sends <c>ocf fence NODE</c> once to
+/// another member with quorum.
+/// </summary>
 internal sealed record FenceByOperator(NodeSelector Nodes) : DirectVerb
 {
     internal static VerbKind Definition { get; } = new(
@@ -35,6 +38,7 @@ internal sealed record FenceByOperator(NodeSelector Nodes) : DirectVerb
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [new FenceByOperator(resolver.ResolvePowered(Nodes))];
 
+    /// <summary>Sends the fencing commands. Returns the action that undoes the step by powering the nodes on.</summary>
     internal override Action Execute(IScenarioHost stage)
     {
         var undo = NoUndo;

@@ -90,6 +90,8 @@ internal sealed record FenceConfirm(NodeSelector Nodes, ConfirmationBasis Basis,
         var deadline = stage.Now + Timeout;
         // Have the condition below evaluated at the deadline, even if nothing else happens then.
         stage.Schedule(Timeout, stage.NotifyChanged);
+
+        // Proceed once another node has lost the target, the operator has a reason to abort, or the deadline passes.
         stage.RunWhen(
             () => stage.Now >= deadline || request.FindAbortReason() is not null || FindRecipient() is not null,
             () => request.Send(FindRecipient() ?? stage.FindQuorateNode(other => other != node)));

@@ -52,17 +52,18 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
 
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [ResolveNodes(resolver)];
 
+    /// <summary>Grants the ticket, and returns the action that revokes it when the step's time ends.</summary>
     internal override Action Execute(IScenarioHost stage)
     {
-        // The list has one entry for each grant that is in force.
+        // Despite its name, PendingGrants has one entry for each grant that is in force.
         stage.Injector.OperatorIntent.PendingGrants.Add(Ticket);
         SetTicketState(stage, AttributeName.Granted);
         return () =>
         {
             stage.Injector.OperatorIntent.PendingGrants.Remove(Ticket);
             // A grant that names no node, as in a swarm, leaves the ticket granted while another step's grant lasts.
-            if (!UsesAnyQuorateNode || !stage.Injector.OperatorIntent.PendingGrants.Contains(Ticket))
-                SetTicketState(stage, state: null);
+            var isStillGranted = UsesAnyQuorateNode && stage.Injector.OperatorIntent.PendingGrants.Contains(Ticket);
+            if (!isStillGranted) SetTicketState(stage, state: null);
         };
     }
 
@@ -73,7 +74,7 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
         UsesAnyQuorateNode ? this : this with { Nodes = resolver.ResolveRunning(Nodes) };
 
     /// <summary>Grants the ticket, puts it in standby or revokes it.</summary>
-    /// <param name="state">Null revokes the ticket.</param>
+    /// <param name="state"><c>AttributeName.Granted</c> grants, null revokes, and anything else is standby.</param>
     internal void SetTicketState(IScenarioHost stage, string? state)
     {
         var (command, text) = state switch

@@ -3,7 +3,10 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Reads and writes <c>groups</c> of the verb <c>reconfigure</c>.</summary>
+/// <summary>
+/// Reads and writes the list <c>groups</c> of the scenario step <c>reconfigure</c>. Each item names a resource group,
+/// and may set its members or its <c>clone-max</c>.
+/// </summary>
 internal static class GroupChangeYaml
 {
     /// <summary>Returns the YAML list of the changes, or null if there are none.</summary>

@@ -37,6 +37,7 @@ internal sealed record HealthReport(int Resource, NodeSelector Nodes, ResourceHe
         """,
         Read)
     {
+        // How a swarm generates this verb at random.
         Faults =
         [
             ChaosKind.ForCommand(
@@ -65,6 +66,8 @@ internal sealed record HealthReport(int Resource, NodeSelector Nodes, ResourceHe
         foreach (var node in stage.GetTargets(Nodes, command))
         {
             if (!stage.CheckReachable(node, command)) continue;
+
+            // stage.Report writes an entry to the run's timeline. The health report itself is the request below.
             stage.Report(Definition.Name, node, $"gets the report '{health}' about {id}");
             stage.Injector.SendRequest(node, new ReportHealth(id, Token: 0, Health, Reason: "", Evidence: ""), answer =>
             {
@@ -83,6 +86,7 @@ internal sealed record HealthReport(int Resource, NodeSelector Nodes, ResourceHe
         _ => "the resource does not run on that node",
     };
 
+    /// <summary>Creates a report that a random resource has failed, sent on a node that runs that resource.</summary>
     private static HealthReport CreateRandom(ChaosDraw draw)
     {
         var resource = draw.OneOf<Resource>([.. draw.Cluster.Resources.Where(each => each.Watch.TakesReports)]).Index;

@@ -1,6 +1,6 @@
 namespace Ocf.Scenarios;
 
-/// <summary>A verb that kills a process at once. The machine and its resources keep running.</summary>
+/// <summary>The scenario step that kills a process at once. The machine and its resources keep running.</summary>
 /// <param name="DownFor">
 /// The time after which the cluster process starts again, or null to wait for a <see cref="Restart"/>.
 /// </param>
@@ -19,8 +19,11 @@ public sealed record Kill(NodeSelector Nodes, SpanDistribution? DownFor, KilledP
         """,
         (reading, value) => reading.ReadNodesOrMapping(value, (nodes, kill) => Read(reading, nodes, kill)))
     {
+        // A step gives the duration with 'down-for', and not with 'for'.
         For = UseOfFor.DownFor,
+        // The steps that end this fault.
         Cures = ["restart", "power-on"],
+        // The faults that a swarm may draw. Each has a function that recognizes it, and one that creates a random one.
         Faults =
         [
             new("kill-agent", "A running resource agent is killed.", Weight: 3, ChaosNeeds.Nodes, IsSafe: true,
@@ -71,7 +74,7 @@ public sealed record Kill(NodeSelector Nodes, SpanDistribution? DownFor, KilledP
             }
 
             stage.Injector.Kill(node, "is killed");
-            // Resolve has drawn a fixed downtime from the distribution, which First holds.
+            // Resolve has replaced the distribution by one fixed downtime, so downtime.First is that time.
             if (DownFor is { } downtime) stage.Schedule(downtime.First, () => stage.Injector.Start(node));
         }
 

@@ -37,6 +37,7 @@ public sealed record LockNode(NodeSelector Nodes) : DirectVerb
         ],
     };
 
+    /// <summary>The key <c>then-start</c>: whether the nodes are started again when they are unlocked.</summary>
     internal bool StartsAfterwards { get; init; }
 
     public override VerbKind Kind => Definition;
@@ -55,6 +56,7 @@ public sealed record LockNode(NodeSelector Nodes) : DirectVerb
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
+    /// <summary>Locks the nodes, and returns the action that undoes that when the step's time ends.</summary>
     internal override Action Execute(IScenarioHost stage)
     {
         stage.SendCommandToEach(Nodes, OperatorAction.Lock, Definition.Name, "is locked");

@@ -2,7 +2,11 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>A verb that undoes an <see cref="Unmanage"/>, or overrides <c>is-managed: false</c>.</summary>
+/// <summary>
+/// The scenario step <c>manage</c>: an operator lets the cluster start and stop a resource group again. It undoes an
+/// <see cref="Unmanage"/>, or overrides <c>is-managed: false</c>.
+/// </summary>
+/// <param name="Group">The index of the group in the cluster's configuration.</param>
 internal sealed record Manage(int Group) : DirectVerb
 {
     internal static VerbKind Definition { get; } = new(
@@ -16,6 +20,8 @@ internal sealed record Manage(int Group) : DirectVerb
         (reading, value) => reading.ResolveGroup(value) is { } group ? new Manage(group) : null)
     {
         Role = VerbRole.Cure,
+
+        // How a swarm generates this step at random. "Early" means before an unmanage step would have ended by itself.
         Faults =
         [
             ChaosKind.ForCommand(

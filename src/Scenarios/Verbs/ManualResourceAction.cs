@@ -1,6 +1,9 @@
 namespace Ocf.Scenarios;
 
-/// <summary>A verb that changes the state or role of a resource instance outside the cluster's control.</summary>
+/// <summary>
+/// The scenario verb (kind of step) <c>by-hand</c>, which changes the state or role of a resource instance outside the
+/// cluster's control. <paramref name="Resource"/> is the index of the resource.
+/// </summary>
 internal sealed record ManualResourceAction(int Resource, NodeSelector Nodes, ManualAction Action) : DirectVerb
 {
     private static readonly (string Word, ManualAction Value)[] Actions =

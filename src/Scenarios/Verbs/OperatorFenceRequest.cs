@@ -19,6 +19,7 @@ internal sealed class OperatorFenceRequest(IScenarioHost stage, NodeId target, b
 
     private string Command => isConfirmation ? $"fence confirm {_request.Node}" : $"fence {_request.Node}";
 
+    /// <summary>Sends the command through <paramref name="recipient"/>; null means that no node is suitable.</summary>
     public void Send(NodeId? recipient)
     {
         if (recipient is not { } node)

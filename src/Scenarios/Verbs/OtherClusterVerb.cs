@@ -3,8 +3,8 @@ using Ocf.Configuration;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Runs another verb on the scenario's second cluster, which the key <c>other-cluster</c> defines. A scenario writes it
-/// as an <see cref="OtherSite"/> step whose value is that verb.
+/// Runs another verb (the action of a scenario step, such as <c>crash</c>) on the scenario's second cluster, which the
+/// key <c>other-cluster</c> defines. A scenario writes this as a step <c>other-site</c> whose value is the inner verb.
 /// </summary>
 /// <param name="TargetCluster">The second cluster, whose nodes and resources the inner verb names.</param>
 internal sealed record OtherClusterVerb(Verb Inner, ClusterConfiguration TargetCluster) : Verb
@@ -23,6 +23,7 @@ internal sealed record OtherClusterVerb(Verb Inner, ClusterConfiguration TargetC
     internal override void Run(StepExecution run, Action onDone) =>
         run.Host.RunOnOtherCluster(stage => run.ExecuteOn(stage, Inner, onDone));
 
+    /// <summary>Parses the value of an <c>other-site</c> step. Returns null after reporting an error.</summary>
     internal static Verb? Read(VerbParseContext reading, YamlMapping value)
     {
         if (reading.Context.OtherCluster is not { } otherContext)
@@ -39,15 +40,17 @@ internal sealed record OtherClusterVerb(Verb Inner, ClusterConfiguration TargetC
         var innerReading = new VerbParseContext(otherContext, kind.Name, inRolling: false, reading.Duration);
         if (kind.Read(innerReading, arguments) is not { } verb) return null;
 
-        // 'for' may be written beside 'other-site' or inside the inner verb. Either way it is the step's duration.
+        // The key 'for' gives the time after which a step is undone. It may be written beside 'other-site' or inside
+        // the inner verb. Either way, the inner verb's kind decides whether the key is forbidden or required.
         reading.Duration = innerReading.Duration;
         if (innerReading.Duration is not null && kind.For is UseOfFor.Refused or UseOfFor.DownFor)
             return ReportErrorAndReturnNull(Codes.Contradiction, $"'{kind}' takes no 'for'");
         if (innerReading.Duration is null && kind.For == UseOfFor.Needed)
             return ReportErrorAndReturnNull(Codes.MissingKey, $"'{kind}' lacks 'for': {kind.ForSays}");
-        return verb.GetParts(otherContext.Cluster).FirstOrDefault(AffectsWholeRun) is { } part
-            ? ReportErrorAndReturnNull(Codes.Contradiction, $"this '{part.Kind}' cannot stand inside 'other-site'")
-            : new OtherClusterVerb(verb, otherContext.Cluster);
+        if (verb.GetParts(otherContext.Cluster).FirstOrDefault(AffectsWholeRun) is { } part)
+            return ReportErrorAndReturnNull(
+                Codes.Contradiction, $"this '{part.Kind}' cannot stand inside 'other-site'");
+        return new OtherClusterVerb(verb, otherContext.Cluster);
 
         Verb? ReportErrorAndReturnNull(string code, string message)
         {

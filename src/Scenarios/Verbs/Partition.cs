@@ -19,6 +19,7 @@ public sealed record Partition(PartitionShape Shape, IReadOnlyList<NodeSet> Grou
         ("ring", PartitionShape.Ring), ("random", PartitionShape.Random), ("bridge", PartitionShape.Bridge),
     ];
 
+    /// <summary>The verb's name, schema and parser, and the fault that a swarm can generate with it.</summary>
     internal static VerbKind Definition { get; } = new(
         "partition", VerbFamily.Network,
         """
@@ -45,12 +46,14 @@ public sealed record Partition(PartitionShape Shape, IReadOnlyList<NodeSet> Grou
             ? new Partition(PartitionShape.Groups, new PartitionReader(reading).Read(list))
             : new Partition(PartitionReader.ReadShape(reading, value, ShapeNames), Groups: []))
     {
+        // A step may give 'for', the time after which the partition heals. The verb 'heal' ends it too.
         For = UseOfFor.Allowed,
         Cures = ["heal"],
         Faults =
         [
             new("partition", "A split of any shape.", Weight: 10, ChaosNeeds.TwoNodes, IsSafe: true,
                 verb => verb is Partition,
+                // Generates a partition of a random shape and duration.
                 draw => new(
                     new Partition(
                         draw.OneOf(
@@ -77,12 +80,15 @@ public sealed record Partition(PartitionShape Shape, IReadOnlyList<NodeSet> Grou
             Place: default, [.. Groups.Select(group => MappingBuilder.Words(steps.Nodes.GetNames(group)))])
         : MappingBuilder.Word(Words.Of(ShapeNames, Shape));
 
+    /// <summary>Turns a random shape into explicit groups of nodes.</summary>
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => Shape == PartitionShape.Groups
         ? [this]
         : [new Partition(PartitionShape.Groups, new PartitionGenerator(resolver).Generate(Shape))];
 
+    /// <summary>Cuts the links between the groups, and returns the action that restores them.</summary>
     internal override Action Execute(IScenarioHost stage)
     {
+        // By node index: the nodes with which that node shares a group.
         var reachable = new NodeSet[stage.Cluster.Nodes.Count];
         foreach (var group in Groups)
             foreach (var node in group)

@@ -52,6 +52,7 @@ internal sealed class PartitionGenerator(NodeSelectorResolver resolver)
         return reachable;
     }
 
+    /// <summary>Splits the nodes into two halves that share one random node, the bridge.</summary>
     private IReadOnlyList<NodeSet> BuildBridgeGroups()
     {
         var bridge = NodeSelectorResolver.PickRandom(_allNodes, count: 1, _random);
@@ -59,6 +60,7 @@ internal sealed class PartitionGenerator(NodeSelectorResolver resolver)
         return side.IsEmpty ? [_allNodes] : [side | bridge, _allNodes - side];
     }
 
+    /// <summary>Links each pair of nodes by a coin flip. Returns, by node index, whom each node reaches.</summary>
     private NodeSet[] BuildRandomLinks()
     {
         var reachable = new NodeSet[_allNodes.IndexLimit];

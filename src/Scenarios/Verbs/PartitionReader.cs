@@ -2,7 +2,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Reads the groups of a partition, or its shape.</summary>
+/// <summary>
+/// Reads the value of a scenario's <c>partition</c> step. The value is either a list of node groups, such as
+/// <c>[[n1], [n2, n3]]</c>, or the name of a shape, such as halves, bridge or ring.
+/// </summary>
 internal sealed class PartitionReader(VerbParseContext reading)
 {
     private NodeSet _seen;
@@ -33,6 +36,7 @@ internal sealed class PartitionReader(VerbParseContext reading)
             reading.ReportError(
                 list.Place, Codes.BadPartition, "a partition has at least two groups: [[n1], [n2, n3]]");
         var missing = reading.Cluster.AllNodes - _seen;
+        // After an unknown name, do not also report as missing the node that was probably meant.
         if (_areAllNamesValid && !missing.IsEmpty)
             reading.ReportError(
                 list.Place,

@@ -16,8 +16,11 @@ public sealed record Pause(NodeSelector Nodes) : DirectVerb
         """,
         (reading, value) => reading.ReadNodesOrMapping(value, (nodes, _) => new Pause(nodes)))
     {
+        // The step must have a 'for'. ForSays explains that key in the error message.
         For = UseOfFor.Needed,
         ForSays = "how long the process stands still",
+
+        // How a swarm recognises this fault, and how it generates one.
         Faults =
         [
             new("pause", "The cluster process is paused (SIGSTOP).", Weight: 8, ChaosNeeds.Nodes, IsSafe: true,

@@ -3,6 +3,7 @@ namespace Ocf.Scenarios;
 /// <summary>A verb that cuts a machine's power like <see cref="Crash"/>, but leaves the machine off.</summary>
 public sealed record PowerOff(NodeSelector Nodes) : DirectVerb
 {
+    /// <summary>Declares the verb for scenario files: its name, its schema and manual entry, and its parser.</summary>
     internal static VerbKind Definition { get; } = new(
         "power-off", VerbFamily.Machines,
         """
@@ -15,8 +16,11 @@ public sealed record PowerOff(NodeSelector Nodes) : DirectVerb
         """,
         (reading, value) => reading.ReadNodes(value) is { } nodes ? new PowerOff(nodes) : null)
     {
+        // The step may have the key 'for', which limits how long the machine stays off.
         For = UseOfFor.Allowed,
         Cures = ["restart", "power-on"],
+
+        // How a swarm draws this fault: on a random node, for a random duration.
         Faults =
         [
             new("power-off", "A machine has no power for a while.", Weight: 4, ChaosNeeds.Nodes, IsSafe: true,
@@ -38,6 +42,7 @@ public sealed record PowerOff(NodeSelector Nodes) : DirectVerb
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [new PowerOff(resolver.ResolvePowered(Nodes))];
 
+    /// <summary>Cuts the power, and returns the action that restores it when the step's 'for' time ends.</summary>
     internal override Action Execute(IScenarioHost stage)
     {
         foreach (var node in Nodes.Named) stage.Injector.CutPower(node, "has its power cord pulled");

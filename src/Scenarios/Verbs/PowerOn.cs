@@ -16,6 +16,7 @@ public sealed record PowerOn(NodeSelector Nodes) : DirectVerb
         """,
         (reading, value) => reading.ReadNodes(value) is { } nodes ? new PowerOn(nodes) : null)
     {
+        // This verb repairs a fault, instead of injecting one.
         Role = VerbRole.Cure,
     };
 
@@ -27,6 +28,7 @@ public sealed record PowerOn(NodeSelector Nodes) : DirectVerb
 
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
+    /// <summary>Replaces the selector with named nodes, chosen among the machines that are off.</summary>
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [new PowerOn(resolver.ResolveUnpowered(Nodes))];
 

@@ -41,6 +41,7 @@ internal sealed record ProcedureVerb(ProcedureKind Procedure, NodeSelector Nodes
     {
         var nodes = stage.GetTargets(Nodes, Kind.Name);
         foreach (var node in nodes) stage.Injector.RunProcedure(Procedure, node);
+        // The returned action undoes the step when its 'for' time ends. Only a removal has an undo: adding the nodes.
         if (Procedure != ProcedureKind.RemoveNode) return NoUndo;
         return () =>
         {

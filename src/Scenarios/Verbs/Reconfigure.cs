@@ -5,10 +5,15 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>A verb that applies another cluster file to the running cluster, like <c>ocf config apply</c>.</summary>
+/// <remarks>
+/// The step describes only the differences from the scenario's cluster, in a <see cref="ClusterChange"/>. This type
+/// holds the step's JSON schema, reads and writes its YAML, and draws random changes for swarms.
+/// </remarks>
 public sealed record Reconfigure(ClusterChange Change) : DirectVerb
 {
     private const int MaxVotes = 100;
 
+    // The three keys that give a group or resource another id. Steps and claims keep the old id as an "alias".
     private static readonly (string Word, AliasKind Value)[] AliasKindNames =
         [("rename", AliasKind.Rename), ("regroup", AliasKind.Regroup), ("replace", AliasKind.Replace)];
 
@@ -180,6 +185,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         return () =>
         {
             stage.Report(Kind.Name, node: null, "an operator applies the first cluster file again");
+            // An empty change is the scenario's original file.
             stage.Injector.Editor.Apply(new ClusterChange());
         };
     }
@@ -205,6 +211,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
             Preferred = draw.CoinFlip ? (draw.Group, node) : null,
             IsReversed = draw.CoinFlip,
             Monitor = draw.CoinFlip ? TimeSpan.FromMilliseconds(draw.Between(500, 5000)) : default,
+            // A zero token leaves the token as it is.
             Token = draw.OneOf(0, 0, 700, 2000) * TimeSpan.FromMilliseconds(1),
             Votes = draw.Between(0, 2) == 0 && !cluster.Quorum.TwoNode
                 ? [.. Enumerable.Range(0, memberCount).Select(each => each == doubleVoteIndex ? 2 : 1)]
@@ -343,8 +350,9 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         var cluster = reading.Cluster;
         var isTwoNode = reading.Values.Flag(value, "'two-node'", otherwise: false);
         var votes = (cluster.MemberNodes - change.Absent).Select(node => cluster.Nodes[node.Index].Votes);
-        if (isTwoNode
-            && (!votes.SequenceEqual([1, 1]) || change.Votes.Count > 0 || HasWatchdogWithoutPoisonPill(cluster)))
+        var isContradictory = isTwoNode
+            && (!votes.SequenceEqual([1, 1]) || change.Votes.Count > 0 || HasWatchdogWithoutPoisonPill(cluster));
+        if (isContradictory)
             reading.ReportError(
                 value.Place, Codes.Contradiction,
                 "'two-node' needs two members with one vote each, and no watchdog without a poison pill");
@@ -354,6 +362,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
     /// <summary>Returns whether the cluster fences by a watchdog without a poison pill.</summary>
     private static bool HasWatchdogWithoutPoisonPill(ClusterConfiguration cluster) =>
         cluster.Fencing.Any(device => device.IsWatchdog && !device.IsPoisonPill);
+
     private static string[]? ReadZones(VerbParseContext reading, YamlNode? value)
     {
         if (value is null) return null;

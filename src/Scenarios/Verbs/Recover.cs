@@ -18,8 +18,10 @@ internal sealed record Recover(NodeSelector Nodes) : DirectVerb
         examples:
           - n1
         """,
+        // Parses the step's value.
         (reading, value) => reading.ReadNodes(value) is { } nodes ? new Recover(nodes) : null)
     {
+        // A step may give a duration with the key "for", after which the undo action of Execute runs.
         For = UseOfFor.Allowed,
     };
 

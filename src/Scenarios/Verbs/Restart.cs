@@ -23,6 +23,9 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
     /// </summary>
     private static readonly TimeSpan OffAfterFencing = TimeSpan.FromSeconds(5);
 
+    /// <summary>
+    /// Declares the verb: its name, its schema in YAML, its parser, and how a swarm draws it as a random fault.
+    /// </summary>
     internal static VerbKind Definition { get; } = new(
         "restart", VerbFamily.Machines,
         """
@@ -73,7 +76,7 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
 
     internal override void Run(StepExecution run, Action onDone)
     {
-        // Resolving fixes the random choices, so each resulting verb names its nodes and DownFor.First is its downtime.
+        // Resolve makes the random choices. Each resulting verb names its nodes, and has the downtime DownFor.First.
         var restarts = run.Resolve(this).Actions.OfType<Restart>().ToList();
         var pendingNodeCount = restarts.Sum(restart => restart.Nodes.Named.Count);
         if (pendingNodeCount == 0) onDone();
@@ -116,6 +119,10 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
         });
     }
 
+    /// <summary>
+    /// Starts the node after <paramref name="downFor"/>. Calls <paramref name="done"/> once, when the node has rejoined
+    /// or <see cref="JoinTimeout"/> has passed.
+    /// </summary>
     private void StartAgain(IScenarioHost stage, NodeId node, TimeSpan downFor, Action done)
     {
         var isFinished = false;

@@ -57,6 +57,7 @@ internal sealed record Revoke(Grant TicketGrant, bool IsStandby) : DirectVerb
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [this with { TicketGrant = TicketGrant.ResolveNodes(resolver) }];
 
+    /// <summary>Revokes the ticket or puts it in standby. Returns the action that undoes this.</summary>
     internal override Action Execute(IScenarioHost stage)
     {
         // The state null means "revoked".

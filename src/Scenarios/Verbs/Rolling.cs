@@ -39,8 +39,8 @@ public sealed record Rolling(NodeSelector Nodes, IReadOnlyList<NodeSelector> Ord
         """,
         Read)
     {
-        Role = VerbRole.Course,
-        HoldsUp = true,
+        Role = VerbRole.Course, // The verb controls the flow of the run, and injects no fault itself.
+        HoldsUp = true, // The scenario's next step waits until all nodes are done.
     };
 
     public override VerbKind Kind => Definition;

@@ -55,25 +55,32 @@ internal static class StageCommandExtensions
         return null;
     }
 
-    /// <summary>Starts each of the nodes as soon as it has left.</summary>
+    /// <summary>Starts each of the nodes once it has left, and again if it leaves again before the timeout.</summary>
     public static void StartAfterLeaving(this IScenarioHost stage, NodeSet nodes)
     {
         foreach (var node in nodes) StartAfterLeaving(stage, node, stage.Now + LeaveTimeout);
     }
 
-    private static void StartAfterLeaving(IScenarioHost stage, NodeId node, TimeSpan deadline) => stage.RunWhen(
-        () => stage.Now > deadline || (stage.Injector.HasBooted(node) && !stage.Facts.IsUp(node)),
-        () => stage.Schedule(StartDelay, () =>
-        {
-            if (stage.Now > deadline) return;
+    private static void StartAfterLeaving(IScenarioHost stage, NodeId node, TimeSpan deadline)
+    {
+        stage.RunWhen(
+            () => stage.Now > deadline || IsDaemonDown(),
+            () => stage.Schedule(StartDelay, () => StartIfLeftCleanly(stage, node, deadline)));
 
-            // A node that is down without having left cleanly was killed by another step, which will also restart it.
-            // Only the simulator (IExactTruth) can tell the difference.
-            var wasKilled = stage.Facts is IExactTruth exact && !exact.IsLetGo(node);
-            if (wasKilled) return;
-            stage.Injector.Start(node);
+        bool IsDaemonDown() => stage.Injector.HasBooted(node) && !stage.Facts.IsUp(node);
+    }
 
-            // Keep watching until the deadline, because a leave may still be pending.
-            StartAfterLeaving(stage, node, deadline);
-        }));
+    private static void StartIfLeftCleanly(IScenarioHost stage, NodeId node, TimeSpan deadline)
+    {
+        if (stage.Now > deadline) return;
+
+        // A node that is down without having left cleanly was killed by another step, which will also restart it.
+        // Only the simulator (IExactTruth) can tell the difference.
+        var wasKilled = stage.Facts is IExactTruth exact && !exact.IsLetGo(node);
+        if (wasKilled) return;
+        stage.Injector.Start(node);
+
+        // Keep watching until the deadline, because a leave may still be pending.
+        StartAfterLeaving(stage, node, deadline);
+    }
 }

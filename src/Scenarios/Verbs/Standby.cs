@@ -20,6 +20,7 @@ public sealed record Standby(NodeSelector Nodes) : DirectVerb
         Cures = ["unstandby"],
         Faults =
         [
+            // In a swarm, a random node goes into standby for 1 to 20 seconds.
             new("standby", "An operator puts a node in standby.", Weight: 3, ChaosNeeds.Nodes, IsSafe: true,
                 verb => verb is Standby,
                 draw => new(new Standby(draw.Node), draw.Lasts(leastMs: 1_000, mostMs: 20_000))),
@@ -39,6 +40,7 @@ public sealed record Standby(NodeSelector Nodes) : DirectVerb
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [new Standby(resolver.ResolveRunning(Nodes))];
 
+    /// <summary>Sends the command, and returns the action that undoes it after the step's <c>for</c> time.</summary>
     internal override Action Execute(IScenarioHost stage)
     {
         stage.SendCommandToEach(Nodes, OperatorAction.Standby, Definition.Name, "goes on standby");

@@ -15,6 +15,7 @@ public sealed record Stop : Verb
         (reading, value) =>
         {
             if (reading.ReadMapping(value) is not { } stop) return new Stop();
+            // The key 'drain' is recognized, but not supported. Finish reports any other key as unknown.
             stop.MarkUnsupported("drain");
             stop.Finish();
             return new Stop();

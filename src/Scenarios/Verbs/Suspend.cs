@@ -20,12 +20,14 @@ public sealed record Suspend(NodeSelector Nodes) : DirectVerb
     {
         For = UseOfFor.Needed,
         ForSays = "how long the machine stands still",
+        // How a swarm generates this verb: as a fault on one node that lasts from 0.1 to 20 seconds.
         Faults =
         [
             new(
                 "suspend",
                 "The whole machine is suspended.",
                 Weight: 4,
+                // A frozen machine freezes its watchdog too, so fencing by watchdog could not work.
                 ChaosNeeds.NoWatchdog,
                 IsSafe: true,
                 verb => verb is Suspend,
@@ -46,6 +48,7 @@ public sealed record Suspend(NodeSelector Nodes) : DirectVerb
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [new Suspend(resolver.ResolvePowered(Nodes))];
 
+    /// <summary>Suspends the machines, and returns the action that resumes them.</summary>
     internal override Action Execute(IScenarioHost stage)
     {
         foreach (var node in Nodes.Named) stage.Injector.Suspend(node);

@@ -2,7 +2,10 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>A verb with which an operator unlocks nodes, which undoes a <see cref="LockNode"/>.</summary>
+/// <summary>
+/// The scenario step <c>unlock-node</c>: an operator lets locked nodes be members again, which undoes a
+/// <see cref="LockNode"/>.
+/// </summary>
 internal sealed record UnlockNode(NodeSelector Nodes) : DirectVerb
 {
     internal static VerbKind Definition { get; } = new(
@@ -16,6 +19,8 @@ internal sealed record UnlockNode(NodeSelector Nodes) : DirectVerb
         (reading, value) => reading.ReadNodes(value) is { } nodes ? new UnlockNode(nodes) : null)
     {
         Role = VerbRole.Cure,
+
+        // How a swarm generates this step at random. "Early" means before a lock-node step would have ended by itself.
         Faults =
         [
             ChaosKind.ForCommand(

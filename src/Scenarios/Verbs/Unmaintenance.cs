@@ -13,9 +13,13 @@ internal sealed record Unmaintenance(NodeSelector Nodes) : DirectVerb
         examples:
           - n1
         """,
+        // Parses the verb's value in a scenario file.
         (reading, value) => reading.ReadNodes(value) is { } nodes ? new Unmaintenance(nodes) : null)
     {
+        // This verb repairs the cluster instead of harming it.
         Role = VerbRole.Cure,
+
+        // How a swarm generates this verb at random.
         Faults =
         [
             ChaosKind.ForCommand(
@@ -35,8 +39,8 @@ internal sealed record Unmaintenance(NodeSelector Nodes) : DirectVerb
 
     internal override Action Execute(IScenarioHost stage)
     {
-        stage.SendCommandToEach(
-            Nodes, OperatorAction.Unmaintenance, Maintenance.Definition.Name, "is looked after again");
+        const string timelineText = "is looked after again";
+        stage.SendCommandToEach(Nodes, OperatorAction.Unmaintenance, Maintenance.Definition.Name, timelineText);
         return NoUndo;
     }
 }

@@ -19,6 +19,7 @@ public sealed record Unmanage(int Group) : DirectVerb
         """,
         (reading, value) => reading.ResolveGroup(value) is { } group ? new Unmanage(group) : null)
     {
+        // A scenario may give this verb a duration ('for'), and a swarm may draw it as a random fault.
         For = UseOfFor.Allowed,
         Faults =
         [
@@ -38,6 +39,7 @@ public sealed record Unmanage(int Group) : DirectVerb
 
     internal override YamlNode Write(StepWriter steps) => MappingBuilder.Word(steps.Cluster.Groups[Group].Id);
 
+    /// <summary>Sends the command, and returns the action that undoes it when the duration is over.</summary>
     internal override Action Execute(IScenarioHost stage)
     {
         stage.Report(Definition.Name, node: null, $"{stage.Cluster.Groups[Group].Id} is unmanaged");

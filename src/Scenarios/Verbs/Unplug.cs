@@ -17,6 +17,7 @@ public sealed record Unplug(NodeSelector Nodes) : DirectVerb
         """,
         (reading, value) => reading.ReadNodesOrMapping(value, (nodes, _) => new Unplug(nodes)))
     {
+        // A step may give a duration with 'for'. A later 'heal' step also ends the fault.
         For = UseOfFor.Allowed,
         Cures = ["heal"],
     };
@@ -36,6 +37,7 @@ public sealed record Unplug(NodeSelector Nodes) : DirectVerb
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [new Unplug(resolver.ResolveAny(Nodes))];
 
+    /// <summary>Cuts all links of the nodes. Returns the action that plugs the cables in again.</summary>
     internal override Action Execute(IScenarioHost stage)
     {
         var fault = new LinkFault { IsCut = true, UnpluggedNodes = Nodes.Named };

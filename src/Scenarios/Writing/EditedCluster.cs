@@ -3,8 +3,10 @@ using Ocf.Configuration;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Maintains the cluster file that the simulated operators want, in the simulator or the lab. It is the scenario's
-/// file, with the edits that are in force and then the last <see cref="ClusterChange"/> applied.
+/// Maintains the cluster file that the simulated operators want, in the simulator or the lab. That file is built in
+/// three layers: the scenario's original file, then the edits (<c>ocf</c> command lines) that are in force, and then
+/// the last <see cref="ClusterChange"/>. A method that returns a string returns null on success, or else the reason
+/// for refusal.
 /// </summary>
 /// <param name="original">The scenario's cluster, without any edit.</param>
 /// <param name="apply">Makes the test environment apply a change on top of the edited cluster.</param>
@@ -38,6 +40,8 @@ internal sealed class EditedCluster(
         string? error = null;
         var edited = edits.Count == 0 ? original : EditApplier.Apply(edits, out error);
         if (edited is null) return error;
+
+        // A change cannot remove a group, or nodes (Absent), if the file has constraints that might name them.
         var isGroupRemovalBlocked = change.Removed is { } group && !ClusterChange.CanRemove(edited, group);
         var removesNodesDespiteLocations = !change.Absent.IsEmpty && edited.Locations.Count > 0;
         if (isGroupRemovalBlocked || removesNodesDespiteLocations)

@@ -1,6 +1,9 @@
 namespace Ocf.Scenarios;
 
-/// <summary>Writes <c>expect</c>, as <see cref="ExpectationsReader"/> reads it.</summary>
+/// <summary>
+/// Writes the <c>expect</c> section of a scenario file, as <see cref="ExpectationsReader"/> reads it: the invariants,
+/// claims and limits that the scenario's runs must meet.
+/// </summary>
 internal sealed class ExpectationsWriter(Scenario scenario)
 {
     public YamlMapping Write(Expectations expect)
@@ -8,7 +11,9 @@ internal sealed class ExpectationsWriter(Scenario scenario)
         var builder = new MappingBuilder();
         // Promises are the invariants to check. Named are those among them that the scenario lists explicitly.
         var hasNoClaimsOrLimits = expect is { Claims.Count: 0, Limits.Count: 0 };
-        if (hasNoClaimsOrLimits || expect.Named.Count > 0 || !expect.Promises.SequenceEqual(scenario.Testbed.Promises))
+        var hasDefaultInvariants = expect.Named.Count == 0 && expect.Promises.SequenceEqual(scenario.Testbed.Promises);
+        // The default invariants are written only if the section would otherwise say nothing.
+        if (hasNoClaimsOrLimits || !hasDefaultInvariants)
             builder.Add("invariants", MappingBuilder.Words(ListInvariantNames(expect)));
         if (expect.WithoutExemptions.Count > 0)
             builder.Add(

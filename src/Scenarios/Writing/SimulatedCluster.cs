@@ -102,6 +102,7 @@ public static class SimulatedCluster
         if (resource.IsDatabase)
             return parameter.Key is DatabaseSettings.ModeKey or DatabaseSettings.MaxLagKey or DatabaseSettings.NodesKey
                 or DatabaseSettings.NeverSyncKey;
+        // An agent of a replicated database, such as pgsql, selects asynchronous replication with rep_mode=async.
         var selectsAsyncReplication = parameter is { Key: "rep_mode", Value: "async" };
         return KernelDlmModel.IsClusterFileSystem(parameter) || selectsAsyncReplication;
     }

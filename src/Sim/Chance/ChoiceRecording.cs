@@ -3,9 +3,10 @@ using System.Buffers;
 namespace Ocf.Sim;
 
 /// <summary>
-/// The random choices of one run, stored per stream in the order in which the streams were opened. Each choice is a
-/// varint of one to ten bytes. A second varint follows with its range if that differs from the range of the stream's
-/// previous choice.
+/// The random choices of one simulated run, recorded so that the run can be replayed. Each part of the simulation has
+/// its own stream of choices, and the streams are stored in the order in which they were opened. A choice is a varint
+/// of one to ten bytes. A second varint follows with the count of alternatives, if that count differs from the count of
+/// the stream's previous choice.
 /// </summary>
 public sealed class ChoiceRecording
 {
@@ -14,6 +15,7 @@ public sealed class ChoiceRecording
     /// <summary>The number of choices in all streams.</summary>
     public long Choices { get; internal set; }
 
+    /// <summary>Adds an empty stream, and returns its index.</summary>
     internal int OpenStream(string domain, string owner)
     {
         Streams.Add(new Stream($"{domain}/{owner}"));
@@ -27,6 +29,7 @@ public sealed class ChoiceRecording
         Streams[^1].Bytes.Write(bytes);
     }
 
+    /// <summary>Appends a choice among <paramref name="count"/> alternatives to the stream with that index.</summary>
     internal void Add(int stream, long count, long choice)
     {
         Choices++;

@@ -3,10 +3,14 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Switches from one source of choices to the next, so that a run follows one seed up to some event and another seed
-/// from there. All sources open the same streams, so a stream has the same number in each. Sources that are already
-/// used up open no further streams, because a recording would not contain those that another seed needs.
+/// Switches from one source of random choices to the next, so that a run follows one seed, or a recording, up to some
+/// event and another seed from there.
 /// </summary>
+/// <remarks>
+/// A stream is the numbered sequence of choices of one part of the simulator. Each stream is opened in the current
+/// source and in all later ones, so that it keeps its number after a fork. It is not opened in the earlier sources,
+/// because such a source may be a recording, which lacks the streams that only the new seed needs.
+/// </remarks>
 internal sealed class ForkedChoices(IReadOnlyList<IChoices> sources) : IChoices
 {
     private int _current;

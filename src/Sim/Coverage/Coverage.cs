@@ -10,13 +10,18 @@ public sealed record CoverageRow(string Group, string Name, long Count);
 /// Counts how often each kind of fault was actually injected and each protocol state was reached, in one run or in
 /// many.
 /// </summary>
+/// <param name="testbed">The catalog of the faults, protocol states, messages and features that can be counted.</param>
 public sealed class Coverage(Testbed testbed)
 {
     private readonly long[] _faultCounts = new long[testbed.Verbs.Faults.Count];
 
-    // The testbed has one probe for each protocol state that is counted. A probe recognizes when its state is reached.
+    // Indexed like testbed.Probes. Here a probe is not a resource monitor: it recognizes one protocol state.
     private readonly long[] _stateCounts = new long[testbed.Probes.Count];
+
+    // Indexed by the tag that identifies a message's type on the wire.
     private readonly long[] _messageCounts = new long[testbed.Messages.Max(message => message.Tag) + 1];
+
+    // Counts the features, singly and in pairs. Null until a run with features is counted.
     private FeaturePairs? _pairs;
 
     /// <summary>
@@ -26,8 +31,8 @@ public sealed class Coverage(Testbed testbed)
     public IEnumerable<(string Name, long Runs)> Features => _pairs?.RunCounts ?? [];
 
     /// <summary>
-    /// The pairs of compatible features that both occurred, but never in the same run; null unless the runs were fully
-    /// generated.
+    /// The pairs of compatible features that both occurred, but never in the same run. Null unless seeds generated the
+    /// whole scenarios.
     /// </summary>
     public IEnumerable<(string One, string Other)>? NeverMet => _pairs?.UncoveredPairs;
 
@@ -45,8 +50,10 @@ public sealed class Coverage(Testbed testbed)
         }
     }
 
+    /// <summary>How often the protocol state that the probe recognizes was reached.</summary>
     public long this[Probe probe] => _stateCounts[testbed.PlaceOf(probe)];
 
+    /// <summary>Adds the counts of other runs to these counts.</summary>
     public void Add(Coverage other)
     {
         Add(_faultCounts, other._faultCounts);
@@ -69,7 +76,7 @@ public sealed class Coverage(Testbed testbed)
         if (probe is not null) _stateCounts[testbed.PlaceOf(probe)]++;
     }
 
-    /// <summary>Counts the probes that a raised event reaches.</summary>
+    /// <summary>Counts each protocol state that the raised event shows to have been reached.</summary>
     /// <param name="probes">The indexes of the probes that watch the event's type.</param>
     internal void CountRaised(Kernel.Event raised, int[] probes)
     {
@@ -89,6 +96,8 @@ public sealed class Coverage(Testbed testbed)
     internal void CountFault(Verb verb)
     {
         var faultIndex = testbed.Verbs.FaultOf(verb);
+
+        // The index is negative if the verb is not a fault.
         if (faultIndex >= 0) _faultCounts[faultIndex]++;
     }
 

@@ -22,16 +22,21 @@ internal sealed class FeaturePairs(IReadOnlyList<Feature> features)
     {
         get
         {
-            int[] seen = [.. Enumerable.Range(0, features.Count).Where(index => _runCounts[index] > 0)
-                .OrderBy(index => _runCounts[index])];
-            return from first in seen.Index()
-                from second in seen.Skip(first.Index + 1)
-                where !_occurredTogether[first.Item, second] && features[first.Item].IsCompatibleWith(features[second])
-                select (features[first.Item].Name, features[second].Name);
+            int[] rarestFirst =
+            [
+                .. Enumerable.Range(0, features.Count)
+                    .Where(index => _runCounts[index] > 0)
+                    .OrderBy(index => _runCounts[index]),
+            ];
+            return from position in Enumerable.Range(0, rarestFirst.Length)
+                let rarer = rarestFirst[position]
+                from commoner in rarestFirst.Skip(position + 1)
+                where !_occurredTogether[rarer, commoner] && features[rarer].IsCompatibleWith(features[commoner])
+                select (features[rarer].Name, features[commoner].Name);
         }
     }
 
-    /// <param name="featureIndexes">The indexes of the features of one run.</param>
+    /// <summary>Records one run, given the indexes of its features.</summary>
     public void Add(IReadOnlyList<int> featureIndexes)
     {
         foreach (var first in featureIndexes)
@@ -41,6 +46,7 @@ internal sealed class FeaturePairs(IReadOnlyList<Feature> features)
         }
     }
 
+    /// <summary>Merges the runs that another tracker of the same features has recorded.</summary>
     public void Add(FeaturePairs added)
     {
         for (var first = 0; first < features.Count; first++)

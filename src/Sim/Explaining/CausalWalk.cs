@@ -106,6 +106,7 @@ internal sealed class CausalWalk(RecordedRun run)
         var isSilence = false;
         foreach (var step in run.StepsIn(recorded.Number))
         {
+            // Happened is the input that the step's component handled.
             switch (step.Happened)
             {
                 case RunAction action:

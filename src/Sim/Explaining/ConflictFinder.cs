@@ -5,11 +5,16 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Finds the other side of a conflict: another node that runs the same resource, or another partition that has quorum.
+/// Helps to explain a failed simulated run, by finding the other side of a conflict: another node that runs the same
+/// resource, or another partition that has quorum. Each result is a <see cref="Clue"/>: a key event (an entry of the
+/// run's timeline) that may have caused the failure, with a weight for its importance.
 /// </summary>
 internal static class ConflictFinder
 {
-    /// <summary>Returns a clue for each other node that runs a resource when this node is told to start it.</summary>
+    /// <summary>
+    /// Returns a clue for each other node that runs the resource when <paramref name="startingNode"/> is told to start
+    /// it. The clue points to the start on that other node.
+    /// </summary>
     public static IEnumerable<Clue> FindOtherActiveNodes(
         RecordedRun run, long eventNumber, NodeId startingNode, int resource)
     {
@@ -28,13 +33,15 @@ internal static class ConflictFinder
     }
 
     /// <summary>
-    /// Returns a clue for each node that is quorate in a view which shares no member with the given quorate view.
+    /// Returns a clue for each other node that has quorum in a view which shares no member with the view of
+    /// <paramref name="decided"/>. The clue points to that node's last change of view.
     /// </summary>
     public static IEnumerable<Clue> FindOtherQuorateNodes(
         RecordedRun run, long eventNumber, NodeId node, QuorumDecided decided)
     {
         foreach (var other in run.Scenario.Cluster.AllNodes)
         {
+            // The steps come newest first, so this finds the other node's latest decision about its quorum.
             var last = run.StepsUpTo(eventNumber, other)
                 .Select(step => step.Happened).OfType<QuorumDecided>().FirstOrDefault();
             if (other == node || last is not { Quorate: true }) continue;

@@ -34,14 +34,21 @@ public sealed record Explanation(
         var recorded = new RecordedRun(scenario, run);
         var eventNumber = recorded.FindLastEventNumber(at);
         var failure = new Because(eventNumber, at, Node: null, $"{id} fails: {text}");
-        if (recorded.Recording.IsCutShort && eventNumber == recorded.Recording.Events.Count)
+        var isRecordingTruncated = recorded.Recording.IsCutShort && eventNumber == recorded.Recording.Events.Count;
+        if (isRecordingTruncated)
             return new Explanation(id, kind, at, eventNumber, NodeSet.Empty,
                 [failure, DescribeTruncatedRecording(eventNumber, at)], Faults: []);
+
+        // Walk back from the failure, and collect clues: earlier events that may have caused it. If a liveness check
+        // failed while nothing notable happened to any node, there is no event to explain, only a lack of progress.
         var walk = new CausalWalk(recorded);
-        if (kind == FailureKind.Liveness && !recorded.KeyEventsIn(eventNumber).Any(change => change.Node is not null))
+        var isStandstill = kind == FailureKind.Liveness
+            && !recorded.KeyEventsIn(eventNumber).Any(keyEvent => keyEvent.Node is not null);
+        if (isStandstill)
             walk.ExplainStandstill(eventNumber);
         else
             walk.ExplainEvent(eventNumber);
+
         var causes = SelectMainCauses([.. walk.Clues.Where(clue => clue.Number <= eventNumber)]);
         Because[] chain = [failure, .. causes];
         var nodes = NodeSet.Empty;
@@ -58,21 +65,26 @@ public sealed record Explanation(
         Node: null,
         $"a cause that is not recorded: the run is longer than the {eventNumber} events that are kept");
 
-    /// <summary>Selects the clues with the highest weight. A clue counts less the further back it lies.</summary>
+    /// <summary>Returns the most important clues as lines of the explanation, the newest first.</summary>
     private static IEnumerable<Because> SelectMainCauses(IReadOnlyList<Clue> clues)
     {
+        // A clue's weight stands for its kind and its importance, and its number is that of its event.
+        var injectedFaults = clues.Where(clue => clue.Weight == ClueWeights.Fault);
+        var firstFaultEvent = injectedFaults.MinBy(clue => clue.Number)?.Number ?? 0;
+
         // Drop minor clues from before the first fault; they only describe how the cluster was set up.
-        var firstFault = clues.Where(clue => clue.Weight == ClueWeights.Fault).MinBy(clue => clue.Number)?.Number ?? 0;
         var newestFirst = clues
-            .Where(clue => clue.Number >= firstFault || clue.Weight >= ClueWeights.Action)
+            .Where(clue => clue.Number >= firstFaultEvent || clue.Weight >= ClueWeights.Action)
             .OrderByDescending(clue => clue.Number)
             .DistinctBy(clue => (clue.Node, clue.DeduplicationKey));
 
-        // Each later clue lowers a clue's weight by one. Keep the heaviest, and restore their order in time.
-        return newestFirst
+        // Older clues count less: the index, which is the number of newer clues, is subtracted from the weight.
+        // One line is reserved for the failure itself.
+        var mostImportant = newestFirst
             .Index()
             .OrderByDescending(each => each.Item.Weight - each.Index)
-            .Take(MaxLines - 1)
+            .Take(MaxLines - 1);
+        return mostImportant
             .OrderBy(each => each.Index)
             .Select(each => each.Item)
             .Select(clue => new Because(clue.Number, new TimeSpan(clue.Time), clue.Node, clue.Text));

@@ -3,9 +3,9 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>A fault that a step of the scenario injected, and that was still active at the time of a failure.</summary>
-/// <param name="Step">Its index in the scenario.</param>
-/// <param name="Event">The number of the event in which it ran.</param>
-/// <param name="IsCause">The fault is among the causes of the failure.</param>
+/// <param name="Step">The index of the step in the scenario.</param>
+/// <param name="Event">The number of the event in which the step ran.</param>
+/// <param name="IsCause">Whether the fault is among the causes of the failure.</param>
 public sealed record FaultInForce(int Step, int Line, TimeSpan Since, long Event, string Text, bool IsCause)
 {
     /// <summary>
@@ -19,8 +19,10 @@ public sealed record FaultInForce(int Step, int Line, TimeSpan Since, long Event
     /// </summary>
     internal static IReadOnlyList<FaultInForce> FindActive(RecordedRun run, long eventNumber, Predicate<long> isCause)
     {
+        // Events are numbered from 1; zero stands for the start of the run.
         var now = eventNumber == 0 ? 0 : run.Recording.Events[(int)eventNumber - 1].Time;
         var faults = new List<FaultInForce>();
+        // Deeds are the injected faults and commands, in the order in which they ran.
         foreach (var action in run.Recording.Deeds)
         {
             if (action.Number > eventNumber) break;
@@ -49,6 +51,7 @@ public sealed record FaultInForce(int Step, int Line, TimeSpan Since, long Event
     /// </summary>
     private static bool HasEnded(RecordedRun run, RecordedDeed action, long now, bool isCause)
     {
+        // A fault that lasts until the next boot is a node's outage.
         if (isCause && action.Verb.Lasts == Lasting.UntilBoot) return false;
         return FaultSpan.EndOf(action, run.Run) is { } end && end > action.From && end <= now;
     }
@@ -60,6 +63,9 @@ public sealed record FaultInForce(int Step, int Line, TimeSpan Since, long Event
     private static bool HadNoEffect(RecordedRun run, RecordedDeed action) =>
         action.Verb.Kind.Family == VerbFamily.Machines && !run.KeyEventsIn(action.Number).Any();
 
+    /// <summary>
+    /// Describes the fault by up to three of the timeline entries that it caused, or else by the name of its verb.
+    /// </summary>
     private static string Describe(RecordedRun run, RecordedDeed action)
     {
         var storyLines = run.KeyEventsIn(action.Number)

@@ -3,8 +3,8 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Computes how long the effect of a step lasted in a recorded run. Explanations, the timeline and the plots all use
-/// it, so that they agree.
+/// Computes how long the effect of a scenario's action, such as a crash or a cut link, lasted in a recorded run. The
+/// action's <c>Verb</c> is its kind. Explanations, the timeline and the plots all use this class, so that they agree.
 /// </summary>
 public static class FaultSpan
 {
@@ -25,8 +25,8 @@ public static class FaultSpan
         if (hadDuration) return deed.Until;
 
         // The step finished at once, but its effect may last: an outage until the node boots, and a fault such as a cut
-        // link until a later step undoes it. Any other action ends when it begins, even one that only takes effect at
-        // the next call of an agent or a power switch.
+        // link until a later step undoes it. Any other action counts as ending when it begins. That includes an action
+        // that only arms a failure for the next call of an agent or a power switch.
         return deed.Verb.Lasts switch
         {
             Lasting.UntilBoot => FindLastBootTime(deed, run),
@@ -38,8 +38,9 @@ public static class FaultSpan
 
     /// <summary>
     /// Returns when the last of the nodes that the action took down started again; null if one of them never did.
-    /// The action does not say which nodes it hit, so they are read from the timeline entries (key events) with the
-    /// action's event number. If there are none, no node was up, and the action's own time is returned.
+    /// The action does not say which nodes it hit. They are found among the run's key events (<c>run.Story</c>): those
+    /// that the action caused have the same event number as the action. If it took no node down, its own time is
+    /// returned.
     /// </summary>
     private static long? FindLastBootTime(RecordedDeed action, RunResult run)
     {
@@ -58,6 +59,7 @@ public static class FaultSpan
         return lastBootTime;
     }
 
+    /// <summary>Whether the daemon has stopped, the power has gone off, or the node was asked to leave.</summary>
     private static bool IsNodeGoingDown(Happening what) =>
         what is DaemonChanged { IsRunning: false } or PowerChanged { IsOn: false } or LeaveWanted;
 }

@@ -4,11 +4,16 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Answers queries about a recorded run, such as which key events an event reported, or what a node did before it.
+/// Answers queries about a recorded simulator run, such as what a node did before a given event.
 /// </summary>
 /// <remarks>
-/// Events are numbered from 1. An event consists of steps, each of which is one component handling one input. A key
-/// event is an entry of the run's timeline (<c>Run.Story</c>), such as a new view or a power cut.
+/// A run is a sequence of simulator events, numbered from 1. Three kinds of records carry the <c>Number</c> of the
+/// event in which they occurred:
+/// <list type="bullet">
+/// <item>A step is one component handling one input.</item>
+/// <item>A key event is an entry of the run's timeline (<c>Run.Story</c>), such as a new view or a power cut.</item>
+/// <item>An action (<see cref="RecordedDeed"/>) is a fault or command that the scenario injected.</item>
+/// </list>
 /// </remarks>
 internal sealed class RecordedRun(Scenario scenario, RunResult run)
 {

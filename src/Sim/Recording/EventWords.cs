@@ -24,6 +24,9 @@ public static class EventWords
     public static bool IsBeat(Event? content) =>
         content is Heartbeat or BeatDue or SilenceDue or KeepAlive or KeepAliveDue or SizeProbe { IsRoutine: true };
 
-    /// <summary>Whether the event is a message other than a heartbeat or an acknowledgement.</summary>
+    /// <summary>
+    /// Whether the event is an informative message, which is any message but an acknowledgement or one for which
+    /// <see cref="IsBeat"/> holds.
+    /// </summary>
     public static bool IsTelling(Event? content) => content is Message and not Acknowledge && !IsBeat(content);
 }

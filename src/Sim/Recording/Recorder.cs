@@ -65,6 +65,7 @@ internal sealed class Recorder(World world) : IRecorder
     public Action RecordAction(Verb verb, Step step, Action done)
     {
         var index = _actions.Count;
+        // The end time stays -1 if the run ends before the action does.
         _actions.Add(new RecordedDeed(verb, step, _simulation.EventCount, _simulation.Now, Until: -1));
         return () =>
         {
@@ -73,6 +74,7 @@ internal sealed class Recorder(World world) : IRecorder
         };
     }
 
+    /// <summary>Returns what was recorded, with the intervals in which each resource was really active.</summary>
     public Recording BuildRecording(GroundTruth truth) =>
         new(_events, _steps, _lostPackets, _simulation.EventCount > _events.Count)
         {

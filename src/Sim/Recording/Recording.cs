@@ -37,7 +37,7 @@ public sealed class Recording
     /// <summary>Packets that never arrived.</summary>
     public IReadOnlyList<LostPacket> Lost { get; }
 
-    /// <summary>What the scenario did, in order.</summary>
+    /// <summary>The faults and commands that the scenario injected, in order.</summary>
     public IReadOnlyList<RecordedDeed> Deeds { get; internal init; } = [];
 
     /// <summary>
@@ -60,7 +60,7 @@ public sealed class Recording
 }
 
 /// <summary>One event of the simulation's queue.</summary>
-/// <param name="Number">Its place in the run, from 1.</param>
+/// <param name="Number">The position of the event in the run, from 1.</param>
 /// <param name="Time">Virtual time in ticks.</param>
 /// <param name="Cause">The number of the event that scheduled it; 0 for the beginning of the run.</param>
 /// <param name="Node">Its node; null for what happens to the network, the switches and the scenario.</param>
@@ -81,7 +81,11 @@ public readonly record struct RecordedEvent(
 public enum RecordedKind
 {
     Message,
+
+    /// <summary>A timer expired.</summary>
     Alarm,
+
+    /// <summary>A write became durable on disk.</summary>
     Durable,
     Reply,
     Command,
@@ -96,6 +100,7 @@ public enum RecordedKind
 
 /// <summary>A component's step within an event.</summary>
 /// <param name="Number">The event's number.</param>
+/// <param name="Happened">The event that the component handled in this step.</param>
 public readonly record struct RecordedStep(long Number, NodeId Node, int Component, Event Happened);
 
 /// <summary>A line of a node's state that an event changed.</summary>

@@ -5,6 +5,7 @@ namespace Ocf.Sim;
 /// <summary>Records the choices that another source makes.</summary>
 public sealed class RecordingChoices(IChoices inner) : IChoices
 {
+    // By the index of a stream in the recording: the index of the same stream in the inner source.
     private readonly List<int> _innerStreams = [];
 
     public ChoiceRecording Recording { get; } = new();
@@ -29,6 +30,7 @@ public sealed class RecordingChoices(IChoices inner) : IChoices
         ? reordering with { Order = () => new RecordedOrder(this, order()) }
         : reordering;
 
+    /// <summary>Lets another delivery order pick the next input, and records each pick among several inputs.</summary>
     private sealed class RecordedOrder : IDeliveryOrder
     {
         private readonly RecordingChoices _choices;

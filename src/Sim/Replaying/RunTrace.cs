@@ -12,9 +12,14 @@ namespace Ocf.Sim;
 /// <param name="FileName">The scenario's file name, for use in messages.</param>
 /// <param name="Text">The scenario itself.</param>
 /// <param name="Search">The options of the search that made the choices; empty if they came from the seed.</param>
-/// <param name="Slot">See <see cref="Reordering"/>; null if events were delivered when they were due.</param>
+/// <param name="Slot">
+/// The length of the time slots within which inputs were reordered (<see cref="Reordering"/>); null if every input was
+/// delivered when it was due.
+/// </param>
+/// <param name="Hash">The hash of everything that happened in the run. A faithful replay has the same hash.</param>
 /// <param name="Checkpoints">
-/// See <see cref="Trace"/>. They locate the point at which another run diverges from this one.
+/// The intermediate values of that hash, one for every <see cref="Trace.CheckpointEvery"/> entries. They locate the
+/// point at which another run diverges from this one.
 /// </param>
 public sealed record RunTrace(
     string Program,
@@ -65,6 +70,8 @@ public sealed record RunTrace(
         var run = ScenarioRunner.Run(scenario, Seed, Options with { Choices = _ => choices });
         choices.Finish();
         if (run.TraceHash == Hash) return run;
+
+        // The runs differ. The last checkpoint that they share shows roughly where.
         var commonCheckpoints = 0;
         var comparableCheckpoints = Math.Min(Checkpoints.Count, run.Checkpoints.Count);
         while (commonCheckpoints < comparableCheckpoints

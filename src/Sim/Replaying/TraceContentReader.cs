@@ -3,13 +3,17 @@ using System.Text;
 
 namespace Ocf.Sim;
 
-/// <summary>Reads the decompressed content of a trace file sequentially.</summary>
+/// <summary>
+/// Reads the decompressed content of a trace file sequentially. A trace file records a simulated run, so that the run
+/// can be replayed. Numbers are little-endian, and each text or list begins with its length.
+/// </summary>
 internal sealed class TraceContentReader(byte[] bytes)
 {
     private int _position;
 
     public string ReadText() => Encoding.UTF8.GetString(ReadLengthPrefixedBytes());
 
+    /// <summary>Reads the hashes that the run had at regular intervals.</summary>
     public IReadOnlyList<ulong> ReadCheckpoints()
     {
         var checkpoints = new List<ulong>();
@@ -18,6 +22,9 @@ internal sealed class TraceContentReader(byte[] bytes)
         return checkpoints;
     }
 
+    /// <summary>
+    /// Reads the run's random choices, which end the file: their total number, and then each named stream of choices.
+    /// </summary>
     public ChoiceRecording ReadChoices()
     {
         var choices = new ChoiceRecording

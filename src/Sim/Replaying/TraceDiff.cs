@@ -11,9 +11,11 @@ public sealed record TraceDifference(long Entry, string Left, string Right);
 /// </summary>
 public static class TraceDiff
 {
-    /// <param name="left">Makes one run, with this window on its trace.</param>
-    /// <param name="right">Makes the other.</param>
-    /// <returns>Null if the runs are the same.</returns>
+    /// <summary>Returns the first trace entry in which the two runs differ, or null if they are the same.</summary>
+    /// <param name="left">
+    /// Performs the first run. Its argument records a range of the trace's entries, or is null to record none.
+    /// </param>
+    /// <param name="right">Performs the second run in the same way.</param>
     public static TraceDifference? Find(Func<ITraceWindow?, RunResult> left, Func<ITraceWindow?, RunResult> right)
     {
         var leftRun = left(null);
@@ -25,6 +27,7 @@ public static class TraceDiff
         while (commonCheckpoints < comparableCheckpoints
             && leftRun.Checkpoints[commonCheckpoints] == rightRun.Checkpoints[commonCheckpoints]) commonCheckpoints++;
 
+        // Repeat both runs, and record the entries that follow the last common checkpoint.
         var firstEntry = (long)commonCheckpoints * Trace.CheckpointEvery;
         var leftWindow = new TraceRecorder(firstEntry, Trace.CheckpointEvery);
         var rightWindow = new TraceRecorder(firstEntry, Trace.CheckpointEvery);

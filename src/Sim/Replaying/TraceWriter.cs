@@ -6,8 +6,9 @@ using System.Text;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Writes a recorded run as a file: a human-readable header, an empty line, and then the scenario and all choices,
-/// compressed with Brotli. The digest covers everything but its own line.
+/// Writes a recorded run as a file: a human-readable header, an empty line, and then the content, compressed with
+/// Brotli. The content is the scenario, the checkpoints (hashes that show where a replay diverges) and all random
+/// choices. The header's last line is a digest, which covers everything but its own line.
 /// </summary>
 public static class TraceWriter
 {
@@ -50,7 +51,8 @@ public static class TraceWriter
             content.Write(buffer);
         }
 
-        BinaryPrimitives.WriteInt64LittleEndian(buffer, trace.Choices.Choices);
+        var choiceCount = trace.Choices.Choices;
+        BinaryPrimitives.WriteInt64LittleEndian(buffer, choiceCount);
         content.Write(buffer);
         WriteField(content, trace.Choices.Streams.Count);
         foreach (var stream in trace.Choices.Streams)

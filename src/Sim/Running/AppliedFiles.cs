@@ -5,8 +5,8 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Tracks the revisions of the cluster file, and updates what the checkers expect as soon as the first node applies a
-/// new one.
+/// Tracks the revisions of the cluster file in a simulated run. As soon as the first node applies a new revision, this
+/// class updates what the checkers expect, such as that a removed group stops.
 /// </summary>
 /// <remarks>
 /// A simulated file has two layers on top of the scenario's cluster: the operator's edits, and a
@@ -35,13 +35,14 @@ internal sealed class AppliedFiles(World world, OperatorIntent intents)
     /// </summary>
     public void Add(ClusterConfiguration next, ClusterConfiguration edited, ClusterChange change)
     {
+        // Agreed identifies the revision that the members have agreed on.
         var revision = (int)next.Agreed.Number;
         if (revision < world.Files.Count && world.Files[revision].Agreed == next.Agreed) return;
         ExpectImpliedActions(edited, change);
 
-        // Forget the confirmed operator commands about nodes and groups that a file lacks. Do so for the previous file
-        // again, because a command may have been confirmed late: after the change to that file began, but before the
-        // coordinator applied it.
+        // Forget the confirmed operator commands about nodes and groups that a file lacks. Repeat that for the previous
+        // file too: a command may have been confirmed after the change to the previous file began, but before the
+        // coordinator applied that change.
         world.Operators.ConfirmedCommands.ForgetDeleted(world.Files[^1]);
         world.Operators.ConfirmedCommands.ForgetDeleted(next);
 

@@ -6,7 +6,7 @@ namespace Ocf.Sim;
 
 /// <summary>
 /// Asks each running node for its snapshot, as <c>ocf query</c> does, and passes the answers to the checker of the
-/// invariant L10, which compares them with the actual state.
+/// invariant L10 (true-conditions), which compares them with the actual state. The constructor sends the requests.
 /// </summary>
 internal sealed class ConditionPoll
 {
@@ -41,6 +41,7 @@ internal sealed class ConditionPoll
     {
         if (!IsOver && parts.OfType<StatusTold>().Any())
             _checker.Compare(node.Id, ClusterSnapshot.Join(parts), _truthAtStart);
+        // Mark a change, so that the checkers run after this event.
         _world.Truth.ChangedAspects |= Aspect.Scenario;
         _pendingAnswers--;
     }

@@ -13,9 +13,12 @@ namespace Ocf.Sim;
 /// MODEL: one request is sent at a time, and only the newest waiting file is sent.
 /// </summary>
 /// <remarks>
-/// A file goes through these steps. It waits until a node is ready, which includes that the nodes to be removed are
-/// known off. If it adds nodes, it is sent as a dry run and then copied to the new nodes. Then it is sent for real, and
-/// again after each answer that is neither a success nor a refusal. <c>world.Files[^1]</c> is the newest applied file.
+/// <c>world.Files[^1]</c> is the newest applied file. A pending file goes through these steps:
+/// <list type="number">
+/// <item>It waits until some node is ready to accept it. For that, the nodes to be removed must be known off.</item>
+/// <item>If it adds nodes, it is sent as a dry run, and then copied to the new nodes.</item>
+/// <item>It is sent for real, and again after each answer that is neither a success nor a refusal.</item>
+/// </list>
 /// </remarks>
 internal sealed class ConfigApplyClient(World world, AppliedFiles applied, ActionScheduler scheduler)
 {
@@ -42,16 +45,19 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
     // Counts the requests, to choose the nodes round-robin.
     private int _requestCount;
 
-    // The number of recoveries at the time the waiting file was written.
+    // How often an operator had recovered the cluster or restored a node when the pending file was written.
     private int _recoveryCount;
 
+    /// <summary>Builds a new cluster file and starts to apply it. It replaces any file that is still pending.</summary>
+    /// <param name="edited">The scenario's cluster with the operator's edits.</param>
+    /// <param name="change">What the scenario's step changes besides, such as leaving some nodes out.</param>
     public void Apply(ClusterConfiguration edited, ClusterChange change)
     {
         if (_pendingFile is not null && _pendingFile != _sentFile)
             world.Report(node: null, CommandTimelineEntries.FileReplaced);
         var file = world.FileRegistry.Add(RebaseOnNewestFile(edited, change));
         _recoveryCount = world.Exemptions.Quorums.RecoveryCount;
-        // The change removes no group, but leaves out nodes or changes fence devices.
+        // A change of only the nodes or the fence devices needs no running cluster. Removed names a deleted group.
         var changesNodesOrDevices =
             change is { Removed: null } and ({ Absent.IsEmpty: false } or { Devices.Count: > 0 });
         if (changesNodesOrDevices && world.Nodes.All(node => node.StepCount == 0))
@@ -101,9 +107,9 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
     }
 
     /// <summary>
-    /// Adapts a waiting file to a recovery that has happened since. Forcing the old file would give the lost nodes
-    /// their votes back and cost the survivors their quorum, so the operator edits the recovered file instead
-    /// (see the scenario an-edit-that-has-waited-keeps-a-recovery).
+    /// Adapts a pending file to a quorum recovery, which has taken the votes from the lost nodes since the file was
+    /// written. Forcing the file unchanged would give those votes back and cost the survivors their quorum, so the
+    /// operator removes the votes from it too (scenario `an-edit-that-has-waited-keeps-a-recovery`).
     /// </summary>
     private SimFile AdaptToRecovery(SimFile file)
     {
@@ -153,10 +159,15 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
     }
 
     /// <summary>
-    /// Whether the operator forces the change. The operator does not force it in three cases. First, the file changes
-    /// a watchdog. Second, it renames or regroups resources, so that one id inherits the commands of another. Third, it
-    /// deletes or redefines a resource while the cluster runs at an old protocol level. At that level the cluster
-    /// forgets a resource's previous definition, could not stop the resource, and so rightly refuses the change.
+    /// Whether the operator forces the change. The operator does so except in these cases:
+    /// <list type="bullet">
+    /// <item>The file changes a watchdog.</item>
+    /// <item>It renames or regroups resources, so that one id inherits the operator commands of another.</item>
+    /// <item>
+    /// It deletes or redefines a resource at an old protocol level. At that level the cluster forgets the previous
+    /// definition and could not stop the resource, so it is right to refuse the change.
+    /// </item>
+    /// </list>
     /// </summary>
     private bool MayForce(SimFile file, SimNode node)
     {
@@ -209,8 +220,8 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
     private FileRecipe RebaseOnNewestFile(ClusterConfiguration edited, ClusterChange change)
     {
         var last = world.FileRegistry.RecipeOf(world.Files[^1]);
-        // Added holds the nodes that the last change left out and a command has added since. A different change says
-        // anew which nodes are left out, so it starts with none.
+        // Added holds the nodes that the previous change left out, and that 'ocf node add' has brought in since. A new
+        // change has its own list of nodes to leave out, so Added then starts empty.
         var added = ReferenceEquals(change, last.Change) ? last.Added : NodeSet.Empty;
         return last with { Edited = edited, Change = change, Added = added };
     }

@@ -6,11 +6,18 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Simulates one <c>ocf database</c> command, which runs a procedure such as a restart, restore or major upgrade. Like
-/// the real command line, it sets the resource's version parameter once the upgrade has passed its check, and undoes an
-/// upgrade that has failed. MODEL: if the operator's node is lost, the command is repeated at another node, for two
-/// minutes.
+/// Simulates one <c>ocf database</c> command, which runs a procedure such as a restart, restore or major upgrade.
 /// </summary>
+/// <remarks>
+/// Like the real command line, it does the following for an upgrade:
+/// <list type="number">
+/// <item>It sends the order until the cluster accepts or refuses it.</item>
+/// <item>It polls the database's record in the replicated state, which shows the procedure's stage.</item>
+/// <item>Once the upgrade has passed its check, it sets the resource's version parameter in the cluster file.</item>
+/// <item>If the upgrade fails, it orders an undo, and supervises that in the same way.</item>
+/// </list>
+/// MODEL: if the operator's node is lost, the command is repeated at another node, for two minutes.
+/// </remarks>
 internal sealed class DatabaseOperator(
     World world, ActionScheduler scheduler, IClusterEditor editor, int resource, SimReplication replication)
 {
@@ -33,7 +40,7 @@ internal sealed class DatabaseOperator(
             goal = goal with { Time = nowMicroseconds };
         }
 
-        // The Place of an upgrade identifies the version to upgrade to.
+        // The goal's Place holds the version and paths with which the database will run. Upgrade by one version.
         if (goal?.Task == DatabaseTask.Upgrade) goal = goal with { Place = new(SimReplication.FirstVersion + 1) };
         replication.Writes.IsUpgradeUndoRequested |= goal?.Task == DatabaseTask.Undo;
         world.Operators.HasSentAny = true;
@@ -44,12 +51,12 @@ internal sealed class DatabaseOperator(
     private void Send(DatabaseOrder order) => SendRequest(new OrderDatabase(order), answer =>
     {
         // Previewed is the answer of the check that precedes the order. StateChanged says that the order was stored.
+        var isAccepted = answer is Previewed { Outcome: OperatorOutcome.Done }
+            or StateChanged { Result.Outcome: StateOutcome.Done };
         if (answer is Previewed { Objection: not "" and var objection })
             world.Report(node: null,
                 CommandTimelineEntries.NoEffect($"database {order.Goal?.Word ?? "cancel"} {_resourceId}", objection));
-        else if (answer is Previewed { Outcome: OperatorOutcome.Done }
-            or StateChanged { Result.Outcome: StateOutcome.Done })
-            SuperviseProcedure(order.Goal?.Task, isVersionSet: false);
+        else if (isAccepted) SuperviseProcedure(order.Goal?.Task, isVersionSet: false);
         else scheduler.After(PollInterval, () => Send(order));
     });
 
@@ -79,10 +86,12 @@ internal sealed class DatabaseOperator(
 
                 // Stop polling if the record holds no procedure, or a different one than the operator ordered.
                 if (databaseRecord?.Procedure is not { } procedure || procedure.Goal.Task != task) return;
-                // The editor returns null if it accepts the edit.
                 if (!isVersionSet && procedure.Goal.GetRequiredParameters(procedure.Stage) is { } requiredVersion)
-                    isVersionSet =
-                        editor.AddEdit($"resource update {_resourceId} {requiredVersion.Parameters[0]}") is null;
+                {
+                    var refusal = editor.AddEdit($"resource update {_resourceId} {requiredVersion.Parameters[0]}");
+                    isVersionSet = refusal is null;
+                }
+
                 // From the stage Following on, the procedure cannot fail any more.
                 if (procedure.Stage >= DatabaseStage.Following) return;
                 if (procedure.Failure != "")
@@ -109,8 +118,8 @@ internal sealed class DatabaseOperator(
             .. world.Nodes.Where(node => node is { IsHealthy: true, Stack.Context.IsRemote: false }
                 && world.Truth.Beliefs.IsQuorate(node.Id)),
         ];
+        // The request may change the cluster, so cancel any pending comparison of a dry run with the real outcome.
         world.Truth.DryRuns.OnDisturbed();
-        // Defer the callback, because the answer arrives during a step of the node.
         if (ready is [])
         {
             scheduler.After(delay: 0, () => onAnswer(null));
@@ -118,6 +127,7 @@ internal sealed class DatabaseOperator(
         }
 
         var receiver = ready[_requestCount % ready.Length];
+        // Defer the callback, because the answer arrives during a step of the node.
         var call = new SimCall(receiver, answer => scheduler.After(delay: 0, () => onAnswer(answer)));
         call.Send(request);
     }

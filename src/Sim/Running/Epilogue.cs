@@ -29,10 +29,14 @@ internal sealed class Epilogue(
     private readonly ConditionPoll? _conditionPoll =
         isAtRest && invariants.IsChecked(OperatorsTestbed.TrueConditions) ? new(world, facts.Conditions) : null;
 
+    // When Advance was first called after the poll of the conditions had ended.
     private TimeSpan? _startTime;
+
+    // When the operator last gave the invariants fresh time to be met. Null until the operator steps in.
     private TimeSpan? _deadlinesRestartedAt;
     private TimeSpan _nextStatusCheck;
 
+    /// <summary>Whether the first part, in which the nodes are asked for their conditions, is still going on.</summary>
     public bool IsPolling => _conditionPoll is { IsOver: false };
 
     /// <summary>Advances the epilogue, which may apply remedies, and returns whether it has ended.</summary>
@@ -42,19 +46,21 @@ internal sealed class Epilogue(
         if (IsPolling) return false;
         if (_deadlinesRestartedAt is null)
         {
-            // The operator has not stepped in yet. An exemption may apply at once, so wait first. Otherwise the
-            // cluster's own attempts to recover would go unchecked.
+            // The operator has not stepped in yet. While L1 is exempted, wait for one interval first. An exemption may
+            // apply at once, and without this wait the cluster's own attempts to recover would go unchecked.
             _startTime ??= now;
             if (now - _startTime.Value < OperatorInterval && invariants.IsConvergenceExcused()) return false;
             // Without a running node there is no status to follow.
             if (administrator is null || !world.Nodes.Any(node => node.HasManager)) return true;
             // From here on an operator is present, so L1 no longer exempts a wait that an operator can end.
             world.Exemptions.InvariantServedByOperator = ResourcesTestbed.Converges.Id;
+            // If the cluster has converged even so, the operator has nothing to do.
             if (!invariants.IsConvergenceUnsatisfied()) return true;
             _deadlinesRestartedAt = now;
             invariants.RestartDeadlines();
         }
 
+        // Once per interval the operator rereads the status. Each applied remedy gives the cluster fresh time.
         if (now >= _nextStatusCheck && administrator is { HasGivenUp: false } && invariants.IsConvergenceUnsatisfied())
         {
             _nextStatusCheck = now + OperatorInterval;

@@ -60,10 +60,12 @@ public static class IdleBench
         }
     }
 
+    /// <summary>Creates the benchmark's cluster: one monitored resource per node, and one power switch.</summary>
     public static ClusterConfiguration Cluster(int nodes)
     {
         var groups = new ResourceGroup[nodes];
         var timeout = TimeSpan.FromSeconds(20);
+        var monitorInterval = TimeSpan.FromSeconds(10);
         for (var i = 0; i < nodes; i++)
         {
             var resource = new Resource(
@@ -71,13 +73,14 @@ public static class IdleBench
                 $"r{i + 1}",
                 "ocf:heartbeat:Dummy",
                 Parameters: [],
-                TimeSpan.FromSeconds(10),
+                monitorInterval,
                 timeout,
                 timeout,
                 timeout,
                 MigrationThreshold: 0,
                 TimeSpan.Zero);
-            groups[i] = new ResourceGroup(i, resource.Id, [resource], new int[nodes], Stickiness: 0, Started: true);
+            var nodeScores = new int[nodes];
+            groups[i] = new ResourceGroup(i, resource.Id, [resource], nodeScores, Stickiness: 0, Started: true);
         }
 
         var names = new NodeConfiguration[nodes];

@@ -17,6 +17,8 @@ internal sealed class ManualActions(World world, WorldFacts facts)
     public void Perform(NodeId node, int resource, ManualAction action)
     {
         var truth = world.Truth;
+        // The node's cluster file may have changed during the run, so the resource may have another id and index there.
+        // The index is negative if the file no longer has the resource.
         var file = world.Nodes[node.Index].Program.File;
         var indexInFile =
             file.FindResource(ResourceAliases.FindCurrentId(file, world.Configuration.Resources[resource].Id));
@@ -54,8 +56,8 @@ internal sealed class ManualActions(World world, WorldFacts facts)
 
         var startedOn = changedRole.PresentOn - presentBefore;
         var stoppedOn = presentBefore - changedRole.PresentOn;
-        // Tell the checkers which changes the cluster did not make. StartedExternallyOn applies only to resources that
-        // the cluster manages, so it is not set for a move, which is only done to an unmanaged resource.
+        // Tell the checkers which changes the cluster did not make. StartedExternallyOn records only the starts of
+        // managed resources. It is not set for a move, because only an unmanaged resource is moved by hand.
         if (action != ManualAction.Move) changedRole.StartedExternallyOn |= startedOn;
         changedRole.UnnoticedChangeOn |= startedOn | stoppedOn;
         truth.Resource(resource).IsDisturbed = true;
@@ -76,8 +78,8 @@ internal sealed class ManualActions(World world, WorldFacts facts)
         var id = world.Configuration.Resources[resource].Id;
         var isUnmanaged = facts.OperatorIntent.IsUnmanagedOn(world.Configuration.FindGroupWith(id), source)
             || world.Configuration.Properties.MaintenanceMode;
-        var isQuiet = isUnmanaged && facts.Stable && world.Exemptions.Commands.Leaving.IsEmpty;
-        return isQuiet && world.Nodes.All(node => TreatsAsUnmanaged(node, id, source));
+        var isUnmanagedAndSettled = isUnmanaged && facts.Stable && world.Exemptions.Commands.Leaving.IsEmpty;
+        return isUnmanagedAndSettled && world.Nodes.All(node => TreatsAsUnmanaged(node, id, source));
     }
 
     /// <summary>
@@ -85,9 +87,13 @@ internal sealed class ManualActions(World world, WorldFacts facts)
     /// </summary>
     private bool TreatsAsUnmanaged(SimNode node, string id, NodeId source)
     {
+        // 'stack' holds the components of the node's running daemon, and 'file' is the cluster file that they use.
         if (node is not { IsHealthy: true, Stack: { Context.Configuration: var file } stack }) return false;
         if (!facts.Quorate(node.Id) || facts.FaultlessSince(node.Id) is null) return false;
-        if (!facts.HasStorage(node.Id) || file.Agreed.Number != world.Configuration.Agreed.Number) return false;
+        if (!facts.HasStorage(node.Id)) return false;
+        var hasCurrentRevision = file.Agreed.Number == world.Configuration.Agreed.Number;
+        if (!hasCurrentRevision) return false;
+
         var manager = stack.Of<IManager>();
         var group = file.FindGroupWith(ResourceAliases.FindCurrentId(file, id));
         return group >= 0 && (!manager.IsManaged(group) || manager.Maintenance.Contains(source));

@@ -36,6 +36,7 @@ public sealed class OrderedWork<TItem, TResult>
         _cancellation = cancellation;
     }
 
+    /// <summary>Processes all items, and returns once the last result has been delivered.</summary>
     /// <param name="items">Enumerated lazily, one item whenever a thread is free.</param>
     /// <param name="work">Runs on any thread.</param>
     /// <param name="take">Receives each result, one at a time, in the order of the items.</param>
@@ -50,6 +51,7 @@ public sealed class OrderedWork<TItem, TResult>
 
     private void RunAll()
     {
+        // The calling thread is one of the workers, so one thread fewer is started.
         var threads = new Thread[Math.Max(1, _workers) - 1];
         for (var i = 0; i < threads.Length; i++)
         {

@@ -9,7 +9,7 @@ namespace Ocf.Sim;
 /// Simulates operators who run a procedure, which adds a node, removes a node, or rotates the cluster's key. Like the
 /// command line, each sends an unforced <see cref="RunProcedure"/> to the members in turn until one of them decides.
 /// This class also compares the answers with the files and keys on the machines, and reports each wrong answer, which
-/// breaks the invariant L3.
+/// breaks the invariant L3 (<c>operators-answered</c>).
 /// </summary>
 internal sealed class ProcedureClients(World world, ActionScheduler scheduler)
 {
@@ -51,6 +51,7 @@ internal sealed class ProcedureClients(World world, ActionScheduler scheduler)
         return running.Count > 0;
     }
 
+    /// <summary>Asks a member to cancel the running procedure, as <c>ocf cluster cancel</c> does.</summary>
     public void Cancel(NodeId receiver)
     {
         var member = world.Nodes[receiver.Index];
@@ -61,6 +62,7 @@ internal sealed class ProcedureClients(World world, ActionScheduler scheduler)
             return;
         }
 
+        // The request may change the cluster, so the checker of dry runs must drop any comparison in progress.
         world.Truth.DryRuns.OnDisturbed();
         var call = new SimCall(member, answer => scheduler.After(delay: 0, () => OnCancelled(answer as ChangeDecided)));
         call.Send(new CancelProcedure(Timeout));
@@ -89,6 +91,7 @@ internal sealed class ProcedureClients(World world, ActionScheduler scheduler)
         var wasKilled = !_clients.Contains(client);
         if (wasKilled) return;
         var isRotation = client.Kind == ProcedureKind.RotateKey;
+        // A node is never asked to add or remove itself.
         SimNode[] ready = [.. world.Nodes.Where(node => IsReady(node) && (isRotation || node.Id != client.Node))];
         // Additions and removals of the same node are sent one at a time, in order.
         var isClientsTurn = isRotation
@@ -160,11 +163,16 @@ internal sealed class ProcedureClients(World world, ActionScheduler scheduler)
         }
 
         var isDone = outcome is ChangeOutcome.Committed or ChangeOutcome.Unchanged;
-        if (isDone) world.Report(node: null, new Told("command", $"'{command}' is done"));
+        if (isDone)
+            world.Report(node: null, new Told("command", $"'{command}' is done"));
         else if (outcome == ChangeOutcome.Unknown)
             world.Report(node: null, CommandTimelineEntries.InDoubt(command, reason));
-        else world.Report(node: null, CommandTimelineEntries.NoEffect(command, reason));
+        else
+            world.Report(node: null, CommandTimelineEntries.NoEffect(command, reason));
+
         if (decided is { Outcome: ChangeOutcome.Committed }) VerifyCompletion(client.Node, request.Goal, decided);
+
+        // A request that ended without a decision is retried, up to MaxAttempts times in all.
         var isDecided = isDone || outcome == ChangeOutcome.Refused;
         if (!isDecided) client.Attempts++;
         if (isDecided || client.Attempts == MaxAttempts) _clients.Remove(client);

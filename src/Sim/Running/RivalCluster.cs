@@ -69,8 +69,9 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
             ForwardTo = action => actions.Add(action with { Verb = new OtherClusterVerb(action.Verb, cluster) }),
         };
 
-        // The three empty callbacks would grant an exemption, fail the run and stop the run. An exemption at the other
-        // site does not apply to the home world, and no verb that can fail or stop a run acts at the other site.
+        // The three empty callbacks would grant an exemption, fail the run and stop the run. None is needed: an
+        // exemption at the other site does not apply to the home world, and the verbs that fail or stop a run are never
+        // performed at the other site.
         _stage = new SimStage(World, _facts, _scheduler, forwardingLog, _ => { }, _ => { }, () => { });
         World.Chronicle.EventAdded += ForwardKeyEvent;
     }
@@ -108,6 +109,12 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
         action(_stage);
         if (World.Truth.ChangedAspects != Aspect.None) ObserveChanges();
         _isInsideRunInWorld = false;
+        ScheduleWakeUp();
+    }
+
+    /// <summary>Makes sure that the home world wakes this class no later than the other world's next event.</summary>
+    private void ScheduleWakeUp()
+    {
         if (World.Simulation.NextTime is not { } next) return;
         var isWakeUpEarlyEnough = _wakeUpTime >= 0 && _wakeUpTime <= next;
         if (isWakeUpEarlyEnough) return;
@@ -133,6 +140,7 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     /// </summary>
     private void ObserveChanges()
     {
+        // ChangedAspects flags the kinds of state that have changed. Raised means that a component raised an event.
         var hasOnlyRaisedEvents = World.Truth.ChangedAspects == Aspect.Raised;
         World.Truth.ChangedAspects = Aspect.None;
         _statusWatcher.Check();

@@ -53,15 +53,15 @@ public sealed record RunOptions
     /// </summary>
     public bool RecordChanges { get; init; }
 
-    /// <summary>Called for every key event, with the actual state at that moment.</summary>
+    /// <summary>Called for every entry of the run's timeline, with the actual state at that moment.</summary>
     public Action<KeyEvent, Scenarios.IFacts>? OnKeyEvent { get; init; }
 
     /// <summary>False lets a run go on after something has failed, to see what else does.</summary>
     public bool StopAtFailure { get; init; } = true;
 
     /// <summary>
-    /// False lets a run go on after a claim has failed, so that the meters see the whole outage. A broken invariant
-    /// still ends it.
+    /// False lets a run go on after a claim has failed, so that the meters, which measure metrics such as downtime, see
+    /// the whole outage. A broken invariant still ends the run.
     /// </summary>
     public bool StopAtBrokenClaim { get; init; } = true;
 
@@ -75,16 +75,17 @@ public sealed record RunOptions
     internal string? DeniedExemption { get; init; }
 
     /// <summary>
-    /// Called for each change instead of the meters. It ends the run through <see cref="IsGivenUp"/>.
+    /// Called for each change of the simulated world, in place of the meters. An observer ends the run by making
+    /// <see cref="IsGivenUp"/> return true.
     /// </summary>
     internal Action<World, Scenarios.Aspect>? Observer { get; init; }
 
-    /// <summary>Called for each change, without affecting the meters or the end of the run.</summary>
+    /// <summary>Called for each change too. Unlike <see cref="Observer"/>, it leaves the run as it is.</summary>
     internal Action<World, Scenarios.Aspect>? Listener { get; init; }
 
     /// <summary>
-    /// Whether a simulated operator applies remedies at the end. If false, a wait for an operator is left to the
-    /// exemptions of L1, as in the lab.
+    /// Whether a simulated operator applies remedies at the end. If false, a cluster that waits for an operator passes
+    /// only if an exemption of invariant L1 (converges) covers the wait, as in the lab.
     /// </summary>
     internal bool HasOperator { get; init; } = true;
 

@@ -5,7 +5,9 @@ namespace Ocf.Sim;
 
 /// <summary>The result of running a scenario with one seed.</summary>
 /// <param name="Claims">The results of the claims, in the order of the file.</param>
-/// <param name="Promises">The standing invariants that the scenario expects.</param>
+/// <param name="Promises">The results of the invariants that the scenario expects to hold.</param>
+/// <param name="Events">The number of events that the simulator has processed.</param>
+/// <param name="TraceHash">A hash of the run's trace. A deterministic repetition has the same hash.</param>
 /// <param name="Checkpoints">The trace hash after every <see cref="Trace.CheckpointEvery"/> entries.</param>
 /// <param name="Metrics">By name, each value that was measured: microseconds, or counts.</param>
 /// <param name="Story">Key events in order.</param>
@@ -35,10 +37,10 @@ public sealed record RunResult(
     /// <summary>What the clients of each workload observed.</summary>
     public IReadOnlyList<WorkloadHistory> Histories { get; init; } = [];
 
-    /// <summary>What was done to the world, in order.</summary>
+    /// <summary>The faults and commands that were injected, in order.</summary>
     public IReadOnlyList<Deed> Deeds { get; init; } = [];
 
-    /// <summary>True if more was done than <see cref="Deeds"/> keeps.</summary>
+    /// <summary>Whether <see cref="Deeds"/> is truncated, because more were injected than it keeps.</summary>
     public bool DeedsAreCut { get; init; }
 
     /// <summary>
@@ -74,12 +76,16 @@ public sealed record RunResult(
             where result.Verdict == Verdict.Undecided
             select (result.Promise.Id, result.Pending ?? result.Promise.WhyUnknown));
 
-    /// <summary>The waits and warnings of each node, when the failure of liveness at that time was noticed.</summary>
+    /// <summary>
+    /// Returns what each node was waiting for and warning of, from the first snapshot at or after the given time. A
+    /// snapshot is made when a liveness invariant fails.
+    /// </summary>
     public IEnumerable<string> DescribeWaits(TimeSpan at) => StandstillAt(at)?.FormatLines() ?? [];
 
     internal Standstill? StandstillAt(TimeSpan at) => Standstills.FirstOrDefault(each => each.At >= at);
 
-    // A 'sometimes' claim that did not come true in this run may in another, so the sweep judges it.
+    // A 'sometimes' claim that did not come true in this run may come true with another seed, so it is judged over all
+    // runs of the scenario and not here.
     private static bool IsUndecided(ClaimResult result) =>
         result.Verdict == Verdict.Undecided && result.Claim.Kind != ClaimKind.Sometimes;
 }

@@ -83,7 +83,7 @@ internal sealed class ScenarioRun
     private long _lastIncompleteAt;
     private long _nextEndCheck;
 
-    // The claims' deadline for which an observation was last scheduled; -1 for none.
+    // The claim deadline for which ScheduleDeadlineObservation last scheduled an observation; -1 for none.
     private long _nextDeadline = -1;
 
     // The time at which a failed run ends; -1 while nothing has failed.
@@ -105,6 +105,8 @@ internal sealed class ScenarioRun
         _workloads = new WorkloadDriver(_world, scenario);
         _claims = new ClaimJudge(scenario) { Histories = _workloads.Histories };
         _scheduler = new ActionScheduler(_world.Simulation);
+
+        // A slice is the part of the testbed for one feature. Some slices bring simulated applications.
         foreach (var slice in scenario.Testbed.Slices)
             if (slice.Programs is IProgramSource programs)
                 _advanceApplications += programs.Begin(_world, _scheduler, seed);
@@ -257,12 +259,14 @@ internal sealed class ScenarioRun
         _world.Truth.ChangedAspects = Aspect.None;
         _lastChangeAt = _world.Simulation.Now;
 
-        // Lease renewals do not count as activity: they come every few seconds, and would keep the run going until its
-        // limit.
-        var isActivity =
-            changed != Aspect.Raised || _facts.NewlyRaised.Any(each => each.Raised is not TicketLeasesChanged);
-        if (isActivity) _lastActivityAt = _lastChangeAt;
+        // Every change counts as activity, except the renewal of a ticket's lease. Renewals come every few seconds, and
+        // would keep the run going until its limit. Aspect.Raised means that a node has raised an observed event.
+        var isOnlyLeaseRenewal =
+            changed == Aspect.Raised && !_facts.NewlyRaised.Any(each => each.Raised is not TicketLeasesChanged);
+        if (!isOnlyLeaseRenewal) _lastActivityAt = _lastChangeAt;
         var now = new TimeSpan(_lastChangeAt);
+
+        // Let the checkers see the change.
         _statusWatcher.Check();
         _invariants.Look(changed);
         _workloads.Check(changed);
@@ -271,6 +275,8 @@ internal sealed class ScenarioRun
         if (_options.Observer is { } observer) observer(_world, changed);
         else if (_scenarioResults is null) _meters.Look();
         _options.Listener?.Invoke(_world, changed);
+
+        // Run the steps whose conditions have come true, and forget the events that all checkers have now seen.
         _world.Truth.ClearNewEvents();
         _scheduler.RunReadyActions();
         _world.Transitions.Clear();
@@ -309,7 +315,8 @@ internal sealed class ScenarioRun
     {
         var now = _world.Simulation.Now;
         // The claims' failures change only when a change is observed, so they are counted only then.
-        var claimFailures = now == _lastChangeAt ? _claims.LivenessFailures : _recordedLivenessFailures.Claims;
+        var hasJustChanged = now == _lastChangeAt;
+        var claimFailures = hasJustChanged ? _claims.LivenessFailures : _recordedLivenessFailures.Claims;
         RecordStandstillIfNewFailure(claimFailures);
         if (_isStopped) return true;
         if (now >= _limit.Ticks) return IsOverAtLimit(now);
@@ -340,7 +347,7 @@ internal sealed class ScenarioRun
     private bool RunEndCheck(long now)
     {
         if (_options.IsGivenUp()) return true;
-        // A run with RunOptions.Observer ends early only through IsGivenUp.
+        // A run with RunOptions.Observer never ends because it has settled. Only the callback IsGivenUp ends it early.
         if (_options.Observer is not null) return false;
         _invariants.Poll();
         // Advance returns true when the epilogue has ended.
@@ -360,8 +367,9 @@ internal sealed class ScenarioRun
     /// </summary>
     private bool TryBeginEpilogue(long now)
     {
-        // A rehearsal (KeepsLastStatus) must show the status as the scenario left it. A search that reorders inputs
-        // would waste its choices on the epilogue. A faulty peer deliberately sends wrong messages.
+        // Three kinds of run have no epilogue. A rehearsal (KeepsLastStatus) must show the status as the scenario left
+        // it. A search over the order of inputs (Reordering) would waste its choices on the epilogue. And in a run with
+        // a faulty peer, that node deliberately sends wrong messages.
         if (_options is { KeepsLastStatus: true } or { Reordering: not null } or { HasFaultyPeer: true }) return false;
         if (_invariants.AnyFailed || _invariants.MayHaveFalseStatus) return false;
         _scenarioResults = FinishClaimsAndMeters(new TimeSpan(now));
@@ -423,8 +431,8 @@ internal sealed class ScenarioRun
 
     /// <summary>
     /// Whether a remote node is still attached to a previous view. It waits silently for a new coordinator for longer
-    /// than <see cref="QuietPeriod"/>. The run must not end meanwhile, because the invariant L10, which checks each
-    /// node's answers to <c>ocf query</c> in the epilogue, would see its outdated answers.
+    /// than <see cref="QuietPeriod"/>. The run must not end meanwhile, because the invariant L10
+    /// (<c>true-conditions</c>) would see that node's outdated answers to <c>ocf query</c> in the epilogue.
     /// </summary>
     private bool IsAboutToDetach(NodeId remote) =>
         !_world.Nodes[remote.Index].IsFrozen && _world.Truth.Beliefs.IsAttachedToPreviousView(remote);

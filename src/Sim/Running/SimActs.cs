@@ -6,7 +6,8 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Carries out the physical actions of scenario verbs in the simulated world, which supports all of them.
+/// Injects a scenario's faults and operator commands into the simulated world. A "verb" is one kind of scenario step,
+/// such as killing a daemon or cutting the power. Each <c>Break</c> method returns the action that repairs the fault.
 /// </summary>
 internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler scheduler) : IFaultInjector
 {
@@ -18,7 +19,8 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler sch
 
     public OperatorIntent OperatorIntent => facts.OperatorIntent;
 
-    // The kill callback does not short-circuit, so that both kinds of client are killed.
+    // The last argument kills the running clients. It uses | and not ||, so that the clients of procedures are killed
+    // even if a client that applies the configuration was.
     public IClusterEditor Editor =>
         field ??= new EditedCluster(
             world.EditedConfigurations[0], ConfigClient.Apply, () => ConfigClient.Kill() | _procedures.Kill());
@@ -41,6 +43,7 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler sch
 
     public void PowerOn(NodeId node, SpanDistribution? bootTime)
     {
+        // The machine may be suspended, so wake it first.
         GetMachine(node).Wake();
         GetMachine(node).PowerOn(bootTime ?? world.Options.BootTime);
     }
@@ -62,6 +65,7 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler sch
             node, new PartChanged(MachinePart.Clock, $"has its clock set by {(long)offset.TotalMilliseconds} ms"));
     }
 
+    /// <summary>Sets the clock's drift in parts per million, and returns the previous drift.</summary>
     public long DriftClock(NodeId node, long ppm)
     {
         var before = GetMachine(node).Clock.DriftPpm;
@@ -87,7 +91,8 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler sch
         GetMachine(node).Disk.SetFault(kind, latency);
         // A disk that only lacks space counts as healthy: that is a reason to move resources, but not to fence.
         var isFull = kind is DiskFaultKind.NoSpace or DiskFaultKind.NoInodes;
-        world.Truth.OnDiskChanged(node, isFull || kind is DiskFaultKind.None or DiskFaultKind.LowSpace);
+        var isHealthy = isFull || kind is DiskFaultKind.None or DiskFaultKind.LowSpace;
+        world.Truth.OnDiskChanged(node, isHealthy);
         if (isFull) world.Truth.CommandRecorder.OnDiskFull(node);
     }
 
@@ -136,8 +141,9 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler sch
     public void EndResource(NodeId node, int resource) => GetMachine(node).Agents.CrashResource(resource);
 
     /// <summary>
-    /// Gives an operator's command. A leave goes once to the node that is to leave. Any other command is repeated until
-    /// it is done. <paramref name="subject"/> is the index of a group or a resource, depending on the action.
+    /// Gives an operator's command. <c>Leave</c> is sent once, to the node that is to leave. Any other command is
+    /// repeated until it is done. <paramref name="subject"/> is the index of a group or a resource, depending on the
+    /// action.
     /// </summary>
     public void SendCommand(OperatorAction action, NodeId node, int subject, TimeSpan lifetime = default)
     {
@@ -219,6 +225,7 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler sch
             return;
         }
 
+        // Record the command as a leave too, so that the checkers accept that the node goes down.
         world.Truth.CommandRecorder.Fenced.Add((target, GetIncarnation(target)));
         world.Truth.CommandRecorder.Record(OperatorAction.Leave, target, subject: 0);
     }

@@ -17,6 +17,7 @@ namespace Ocf.Sim;
 /// </param>
 internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<Verb> grantExemption)
 {
+    /// <summary>The operator gives up after this many rounds of reading the status and applying remedies.</summary>
     private const int MaxRounds = 12;
 
     /// <summary>
@@ -72,7 +73,7 @@ internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<
     /// <summary>
     /// Replaces the disks of nodes that are excluded because their history has diverged. The status reports such a node
     /// as a finding and not as a wait, yet no wait ends while the node is excluded. The operator keeps the history of
-    /// the node whose status was read (see the scenario an-operator-ends-the-dispute-of-two-recoveries).
+    /// the node whose status was read (scenario `an-operator-ends-the-dispute-of-two-recoveries`).
     /// </summary>
     private bool TryReplaceDivergedDisks(SimNode statusNode)
     {
@@ -106,7 +107,8 @@ internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<
         (!stage.Facts.IsUp(node) && stage.Injector.HasBooted(node)) || !stage.Facts.HasPower(node);
 
     /// <summary>
-    /// Whether the simulated operator can carry out the advice. It neither investigates nor grants tickets.
+    /// Whether the simulated operator can carry out the advice. It neither investigates (<c>Inquiry</c>) nor grants
+    /// tickets. A start needs a node that is down, and an operator command (<c>Order</c>) needs an existing subject.
     /// </summary>
     private bool CanApply(Advice advice) => advice.Kind switch
     {
@@ -130,6 +132,7 @@ internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<
             case AdviceKind.Confirm:
                 foreach (var node in nodes.Where(stage.Facts.HasPower))
                     stage.Injector.CutPower(node, "is switched off by an operator");
+                // This verb is not executed. It only tells the checkers what the next line does.
                 grantExemption(new FenceConfirm(NodeSelector.Of(nodes), ConfirmationBasis.PowerOff));
                 new OperatorFenceRequest(stage, nodes.Lowest, isConfirmation: true).Send(statusNode);
                 break;
@@ -142,7 +145,7 @@ internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<
                 RunVerb(new EditCluster("property set fencing-disarmed=false"));
                 break;
             case AdviceKind.Cancel or AdviceKind.Undo:
-                // A null goal cancels the database's procedure.
+                // The verb's second argument is the goal of the database's procedure: null cancels that procedure.
                 RunVerb(new DatabaseVerb(
                     Cluster.FindResource(advice.Subject),
                     advice.Kind == AdviceKind.Undo ? new(DatabaseTask.Undo) : null));

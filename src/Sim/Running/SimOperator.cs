@@ -43,6 +43,8 @@ internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler
         // The expiry is a date in seconds on the node's clock. Zero means that the command does not expire.
         var lifetimeSeconds = (long)Math.Ceiling(lifetime.TotalSeconds);
         var expiryDate = lifetimeSeconds == 0 ? 0 : world.Nodes[node.Index].Date + lifetimeSeconds;
+
+        // Track the new command, in place of the earlier ones that it supersedes.
         var tracked =
             new Order(new(action, node, subject) { Until = expiryDate, Lifetime = lifetimeSeconds }, subjectCommands);
         foreach (var earlier in subjectCommands.InForce.FindAll(each => Supersedes(tracked.Command, each.Command)))
@@ -83,11 +85,14 @@ internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler
             var command = tracked.Command;
             var subjectCommands = tracked.SubjectCommands;
             if (!tracked.IsInForce || FindReceiver(tracked) is not { } receiver) return;
+
             // Since the first attempt the resource may have been removed and added again, which enables it. The oracle
             // must then learn of the disable again.
             if (command.Action == OperatorAction.Disable && facts.OperatorIntent.ShouldRun(command.Resource))
                 facts.OperatorIntent
                     .RecordCommand(command.Action, command.Node, command.Resource, racesEarlierCommand: true);
+
+            // Send the attempt.
             var olderAttempts = subjectCommands.Attempts.FindAll(each => !each.IsFinished && each.Receiver != receiver);
             // The flag IsMove asks the cluster to refuse a move unless the group then runs as intended. Only the first
             // attempt asks for that check. A retry is forced.
@@ -96,15 +101,19 @@ internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler
             attempt.IsRetry = tracked.LastAttempt is not null;
             tracked.LastAttempt = attempt;
             subjectCommands.Attempts.Add(attempt);
+
             // A switchover is never repeated: it applies only to this moment, and leaves no lasting setting to restore.
             if (OperatorActionKind.Of(command.Action).IsSwitchover) return;
-            // An older attempt of the same command cannot undo this one.
+
+            // An unfinished attempt at another node can undo this one, unless it is an attempt of the same command.
+            // If one can, the operator waits for all their answers, and then repeats this command.
             olderAttempts.RemoveAll(each => each.Command == attempt.Command);
             foreach (var each in olderAttempts)
             {
                 attempt.IsAwaited = true;
                 each.IsAwaited = true;
             }
+
             scheduler.When(
                 () => !tracked.IsInForce || attempt.IsFinished || !receiver.IsHealthy,
                 () => OnAttemptEnded(tracked, attempt, olderAttempts));
@@ -130,8 +139,9 @@ internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler
         else if (tracked.SubjectCommands.InForce[^1] == tracked)
         {
             // This is the newest command about its subject, and no older attempt can undo it any more.
+            var hasLifetime = command.Until != 0;
             facts.OperatorIntent.RecordCommand(
-                command.Action, command.Node, command.Resource, racesEarlierCommand: false, command.Until != 0);
+                command.Action, command.Node, command.Resource, racesEarlierCommand: false, hasLifetime);
         }
     }
 

@@ -6,7 +6,10 @@ using Ocf.Scenarios;
 
 namespace Ocf.Sim;
 
-/// <summary>Sends the requests of <c>ocf cluster recover</c> and <c>backup</c>, and writes a restored store.</summary>
+/// <summary>
+/// Simulates an operator who runs <c>ocf cluster recover</c>, <c>backup</c> and <c>restore</c>. The first two send
+/// requests to a simulated node, and a restore writes directly to the node's disk.
+/// </summary>
 /// <remarks>
 /// The callback of each operation receives null on success, and otherwise the reason for the failure.
 /// </remarks>
@@ -40,6 +43,9 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, ActionSched
             foreach (var each in lost) world.Truth.Fencing.RecordOperatorConfirmation(each);
             world.Exemptions.Quorums.OnRecovered(lost);
             world.Truth.ChangedAspects |= Aspect.Fencing;
+
+            // Derive the new cluster file, in which the nodes that the plan names have no votes. Register the file, so
+            // that the simulator and its checkers know it.
             var runningFile = world.Nodes[node.Index].Program.File;
             var file = world.FileRegistry.Add(
                 QuorumRecovery.WithoutVotes(runningFile, plan.Voteless), world.FileRegistry.RecipeOf(runningFile),
@@ -57,8 +63,8 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, ActionSched
         });
 
     /// <summary>
-    /// Takes a backup from the node. It first makes a read of the newest state, whose answer it ignores, so that the
-    /// node is up to date.
+    /// Takes a backup from the node. A read of the newest state comes first, only to bring the node up to date, so its
+    /// answer is ignored.
     /// </summary>
     public void Backup(NodeId node, Action<string?> onDone) => SendRequest<StateTold>(
         node, new ReadState(ClusterEntry.Prefix, IsPrefix: false, IsWatch: false, IsNewest: true, After: 0),
@@ -107,8 +113,9 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, ActionSched
         });
 
     /// <summary>
-    /// Sends a request and defers the callback, because the answer arrives during a step of the node, which a verb must
-    /// not disturb.
+    /// Sends a request, and passes the answer to the callback, or null if the node ends first. The callback is deferred
+    /// because the answer arrives while the node is handling an input, and the scenario must not act in the middle of
+    /// that.
     /// </summary>
     private void SendRequest<T>(NodeId node, ClientRequest request, Action<T?> onDone)
         where T : ClientAnswer =>

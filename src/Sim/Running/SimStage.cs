@@ -6,7 +6,7 @@ namespace Ocf.Sim;
 
 /// <summary>The environment in which a scenario's steps act on the simulated world.</summary>
 /// <param name="grantExemption">
-/// Called with each action performed, because some invariants cannot hold after it.
+/// Called with each verb that is performed, because some invariants cannot hold after certain verbs.
 /// </param>
 /// <param name="fail">Fails the run with the given reason.</param>
 /// <param name="stop">Ends the run.</param>
@@ -27,7 +27,7 @@ internal sealed class SimStage(
 
     public Func<bool>? IsRecoveryPending { get; set; }
 
-    /// <summary>Whether that invariant would demand more of the cluster, if no step were left.</summary>
+    /// <summary>Whether an invariant would still find something missing if the scenario had no further steps.</summary>
     public Func<Promise, bool> HasUnmetDemands { get; init; } = _ => false;
 
     /// <summary>Whether that invariant has failed so far.</summary>
@@ -39,11 +39,19 @@ internal sealed class SimStage(
 
     public void Report(NodeId? node, Happening timelineEvent) => world.Report(node, timelineEvent);
 
+    /// <summary>Marks the scenario's state as changed, so that the checkers that depend on it run again.</summary>
     public void NotifyChanged() => world.Truth.ChangedAspects |= Aspect.Scenario;
 
+    /// <summary>
+    /// Returns the callback for the verb's end. If the run is recorded, the recorder wraps <paramref name="onDone"/>.
+    /// </summary>
     public Action OnVerbStarting(Verb verb, Step step, Action onDone) =>
         world.Simulation.Recorder is { } recorder ? recorder.RecordAction(verb, step, onDone) : onDone;
 
+    /// <summary>
+    /// Records a verb whose nodes have been chosen: in the coverage, in the log of actions, and in the test oracle. A
+    /// verb that affects no node is logged, but does not count as a fault.
+    /// </summary>
     public void RecordDecision(ResolvedVerb resolvedVerb)
     {
         if (!resolvedVerb.AffectsNoNode) world.CoverageCounter.Coverage.CountFault(resolvedVerb.Verb);
@@ -56,6 +64,7 @@ internal sealed class SimStage(
                 world.InjectedFaults.Add(new InjectedFault(Now.Ticks, action.Domain));
         }
 
+        // A search that reorders inputs only within a time window counts that window from the first fault.
         if (resolvedVerb is { AffectsNoNode: false, Verb.Kind.Role: VerbRole.Fault })
             world.Options.Reordering?.Window?.OnFault(Now.Ticks);
         grantExemption(resolvedVerb.Verb);

@@ -34,6 +34,7 @@ public sealed class SweepResult(Scenario scenario)
             .Where(claim => claim.Kind == ClaimKind.Sometimes && !_seenClaimIds.Contains(claim.Id)),
     ];
 
+    /// <summary>The results of the scenario's limits, which bound statistics of a metric over all runs.</summary>
     public IReadOnlyList<LimitResult> Limits => _limits.Judge();
 
     /// <summary>The coverage summed over all runs.</summary>
@@ -48,8 +49,14 @@ public sealed class SweepResult(Scenario scenario)
         get
         {
             if (Bug is not null) return Verdict.Failed;
+
+            // A scenario that demonstrates a bad configuration holds only if some run has failed.
             if (scenario.Outcome == Outcome.Fail) return _hasFailedRun ? Verdict.Held : Verdict.Failed;
+
+            // An exploratory scenario is reported, but not checked.
             if (scenario.Outcome == Outcome.Unknown) return Verdict.Held;
+
+            // Any other scenario must pass.
             if (_hasFailedRun || NeverSeen.Count > 0) return Verdict.Failed;
             if (Limits.Any(limit => limit.Verdict == Verdict.Failed)) return Verdict.Failed;
             return _hasUndecidedRun ? Verdict.Undecided : Verdict.Held;

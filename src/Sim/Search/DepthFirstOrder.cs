@@ -31,9 +31,10 @@ internal sealed class DepthFirstOrder(bool reduce) : IDeliveryOrder
     /// <summary>Returns the index in <paramref name="due"/> of the input to deliver. The default is 0.</summary>
     public int Next(IReadOnlyList<DueInput> due, long now, bool shared)
     {
-        // The argument 'shared' says whether the previous input touched shared state, so it belongs to the previous
-        // choice.
-        if (_depth > 0 && _depth <= _path.Count) _path[_depth - 1].RecordShared(shared);
+        // The argument 'shared' says whether the previous input touched shared state. That is known only after its
+        // delivery, so record it now for the previous choice point.
+        var hasPreviousChoice = _depth > 0 && _depth <= _path.Count;
+        if (hasPreviousChoice) _path[_depth - 1].RecordShared(shared);
         if (!Window.HasBegun(now)) return 0;
         if (Window.IsOver(now))
         {
@@ -43,10 +44,13 @@ internal sealed class DepthFirstOrder(bool reduce) : IDeliveryOrder
 
         // Several due inputs race each other.
         if (due.Count > 1) Window.OnRace(now);
+
+        // A run repeats the recorded choice points, and adds new ones once it is past them.
         if (_depth == _path.Count) _path.Add(new ChoicePoint([.. due], GetSleepSet()));
         var choicePoint = _path[_depth];
         _depth++;
         Invariant.That(choicePoint.Due.Count == due.Count);
+        // Every continuation from here is equivalent to an explored order, so abandon the run.
         if (choicePoint.IsExhausted) throw new RedundantRunException();
         return choicePoint.ChosenIndex;
     }
@@ -88,6 +92,7 @@ internal sealed class DepthFirstOrder(bool reduce) : IDeliveryOrder
 
         public void RecordShared(bool shared) => _touchedSharedState = shared;
 
+        /// <summary>Chooses the next input that has not been tried here. Returns false if there is none.</summary>
         public bool MoveToNextOrder(bool reduce)
         {
             if (IsExhausted) return false;

@@ -3,18 +3,23 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Probabilistic concurrency testing (Burckhardt and others, ASPLOS 2010), applied to packets. Every link, and every
-/// kind of a node's local inputs, gets a random priority, and the input with the highest priority is always delivered
-/// first. At depth - 1 random points, the priority of the lane that would go next drops below all others. A bug that
-/// needs <c>depth</c> inputs in a particular order, in a run of k choices over n links, is found with a probability of
-/// at least 1 / (n k^(depth - 1)).
+/// Chooses the order in which the simulator delivers inputs, by probabilistic concurrency testing (Burckhardt and
+/// others, ASPLOS 2010).
 /// </summary>
+/// <remarks>
+/// A "lane" is a source of inputs: one link, or one kind of a node's local inputs. Each lane gets a random priority, and
+/// the input whose lane has the highest priority is delivered first. At <c>depth - 1</c> randomly chosen moments, the
+/// "change points", the priority of the lane that would go next drops below all others. Suppose that a bug needs
+/// <c>depth</c> inputs in a particular order, in a run of k choices over n lanes. The run then finds the bug with a
+/// probability of at least 1 / (n k^(depth - 1)).
+/// </remarks>
 internal sealed class PriorityOrder : IDeliveryOrder
 {
     private readonly RandomSource _random;
     private readonly Dictionary<int, long> _priorities = []; // Looked up, never enumerated.
     private readonly List<long> _changePoints = [];
     private long _choiceCount;
+    // The priority of the lane that was lowered last. It counts down from zero, and drawn priorities are not negative.
     private long _lowestPriority;
 
     /// <param name="length">The estimated number of choices in a run.</param>
@@ -24,6 +29,7 @@ internal sealed class PriorityOrder : IDeliveryOrder
         for (var i = 1; i < depth; i++) _changePoints.Add(_random.Below(Math.Max(1, length)));
     }
 
+    /// <summary>Returns the index of the input to deliver next.</summary>
     public int Next(IReadOnlyList<DueInput> due, long now, bool shared)
     {
         if (due.Count == 1) return 0;

@@ -18,8 +18,8 @@ internal sealed class CandidateTester(
 
     private readonly HashSet<string> _triedTexts = new(StringComparer.Ordinal);
 
-    // A bug that multiplies packets can make one run very long. Such a run ends with the time budget, and counts as
-    // passed.
+    // A bug that multiplies packets can make one run very long. Such a run is cut off when the time budget ends, and
+    // counts as not reproducing the failure.
     private readonly RunOptions _timeLimitedOptions = options with { IsGivenUp = budget.IsTimeUp };
 
     private VerbList _verbs = StandardVerbs.All;
@@ -55,8 +55,9 @@ internal sealed class CandidateTester(
     /// <summary>Returns true if the file reproduces the failure, and then keeps it as the smallest so far.</summary>
     public bool TryCandidate(YamlMapping file, bool otherSeedsToo = false)
     {
-        // The last test skips a candidate that was tried before.
-        if (IsBudgetExhausted || AddsUnrepairedFault(file) || !_triedTexts.Add(YamlWriter.Write(file))) return false;
+        if (IsBudgetExhausted || AddsUnrepairedFault(file)) return false;
+        var isNewCandidate = _triedTexts.Add(YamlWriter.Write(file));
+        if (!isNewCandidate) return false;
         return AcceptIfReproduces(file, Seed, otherSeedsToo ? MaxOtherSeeds : 0, _timeLimitedOptions);
     }
 
@@ -72,13 +73,13 @@ internal sealed class CandidateTester(
         if (scenario.Cluster.AllNodes.Count < MinNodes) return false;
         if (AcceptIfReproduces(file, scenario, seed, runOptions)) return true;
 
-        // Try the seeds from 1 to otherSeeds.
         for (ulong otherSeed = 1; otherSeed <= otherSeedCount && !IsBudgetExhausted; otherSeed++)
             if (otherSeed != seed && AcceptIfReproduces(file, scenario, otherSeed, runOptions))
                 return true;
         return false;
     }
 
+    /// <summary>Runs the parsed file with one seed, and keeps it as the smallest if the failure occurs.</summary>
     private bool AcceptIfReproduces(YamlMapping file, Scenario scenario, ulong seed, RunOptions runOptions)
     {
         var found = SearchRunner.FindFirstRun(search.For(scenario), scenario, seed, runOptions, run =>

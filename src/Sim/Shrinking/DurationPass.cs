@@ -19,6 +19,7 @@ internal static class DurationPass
             var places = YamlTreeEditor.ListLocations(trials.SmallestFile);
             if (index >= places.Count) return;
             var place = places[index];
+            // Shorten only durations in these three sections, and leave the times at which steps begin.
             if (place.Keys[0] is not ("steps" or "network" or "cluster") || place.Key == "at") continue;
             // Skip the mean gap, because a shorter one means more faults.
             if (place.Key == "mean-gap") continue;
@@ -33,7 +34,8 @@ internal static class DurationPass
     }
 
     /// <summary>
-    /// Yields candidates in order of preference: shorter round durations, the duration rounded, and the duration fixed.
+    /// Yields candidates in order of preference: shorter round durations, the duration rounded, and a random duration
+    /// made fixed. <c>First</c> is the value of a fixed duration, or the first parameter of a random one.
     /// </summary>
     private static IEnumerable<TimeSpan> GetSimplerDurations(SpanDistribution span)
     {

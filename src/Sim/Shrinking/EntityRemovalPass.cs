@@ -2,7 +2,10 @@ using Ocf.Scenarios;
 
 namespace Ocf.Sim;
 
-/// <summary>A shrinking pass that removes nodes, resources and power switches, the last ones first.</summary>
+/// <summary>
+/// A pass of the shrinker, which reduces a failing scenario to a smaller one that still fails. It tries to remove each
+/// node, resource and power switch, the last ones first.
+/// </summary>
 internal static class EntityRemovalPass
 {
     public static void Run(CandidateTester trials)
@@ -20,6 +23,7 @@ internal static class EntityRemovalPass
         if (file.Find(key) is not YamlMapping cluster) yield break;
         foreach (var place in YamlTreeEditor.ListLocations(cluster))
         {
+            // Resources and devices have an id. Nodes are given as plain names, or as a mapping by name.
             if (place is { Key: "id", Node: YamlScalar id }) yield return id.Value;
             if (place is { Key: "nodes", Node: YamlScalar node }) yield return node.Value;
             if (place is { Key: "nodes", Node: YamlMapping byName })

@@ -13,11 +13,12 @@ public sealed record Failure(
     private const string BugId = "bug";
 
     /// <summary>
-    /// See <see cref="Sim.Symptom"/>. Empty for a claim, which has one condition and so fails in only one way.
+    /// The explanation with all names and numbers blanked out, which tells apart the ways in which one invariant can
+    /// fail (see <see cref="Sim.Symptom"/>). Empty for a claim, which has one condition and so fails in only one way.
     /// </summary>
     internal string Symptom { get; private init; } = "";
 
-    /// <summary>Null if nothing failed in the run.</summary>
+    /// <summary>Returns the earliest failure of the run, or null if nothing failed.</summary>
     public static Failure? FirstOf(RunResult run) => FindAll(run).FirstOrDefault();
 
     /// <summary>Whether the run has this same failure, regardless of any others.</summary>
@@ -43,6 +44,7 @@ public sealed record Failure(
 
     private static IEnumerable<Failure> FindViolations(RunResult run)
     {
+        // A violation is "beyond budget", and no failure, if the run's faults made the invariant impossible to keep.
         foreach (var result in run.Promises)
             if (result.Violation is { IsBeyondBudget: false } violation)
                 yield return new Failure(

@@ -53,6 +53,7 @@ internal static class ScenarioExpander
     /// </param>
     public static Scenario? Expand(Scenario narrowed, RunResult run, Failure failure, TimeSpan extraDelay = default)
     {
+        // Deeds is the run's log of the faults and commands that it performed.
         if (run.DeedsAreCut) return null;
         var steps = new List<Step>();
         var stepIndexById = new SortedDictionary<string, int>(StringComparer.Ordinal);
@@ -67,6 +68,7 @@ internal static class ScenarioExpander
             var trigger = CreateTrigger(action.At + new TimeSpan(delayTicks));
             var duration = action.For is { } span ? SpanDistribution.Fixed(span) : null;
             var step = new Step(steps.Count, id, trigger, Repeat: null, duration, action.Verb, action.Step.Line);
+            // Converges is the invariant L1, and Chaos is the verb of a swarm.
             if (failure.Promise == ResourcesTestbed.Converges && action.Step.Verb is Chaos)
                 step = MakeStepFinish(step, narrowed.Limit);
             if (action.Verb is not Wait && !IsValidInFile(step, narrowed)) continue;
@@ -74,8 +76,8 @@ internal static class ScenarioExpander
             steps.Add(step);
         }
 
-        // The nodes begin with the earlier release only if the file has an upgrade step. So if the run failed before
-        // its upgrade, add one at the time of the failure.
+        // A run's nodes start on the earlier release of Ocf only if the scenario has an upgrade step. If the run failed
+        // before its upgrade, then add an upgrade at the time of the failure, so that the nodes start as they did.
         if (Upgrade.IsIn(narrowed) && !steps.Any(step => step.Verb is Upgrade))
             steps.Add(new Step(
                 steps.Count, Id: "", CreateTrigger(failure.At), Repeat: null, For: null, new Upgrade(NodeSelector.All),
@@ -98,12 +100,14 @@ internal static class ScenarioExpander
     /// </summary>
     private static Step MakeStepFinish(Step step, TimeSpan limit) => step.Verb switch
     {
+        // Limit how long a restart waits for its node to rejoin.
         Restart restart => step with { Verb = restart with { JoinTimeout = JoinTimeout } },
-        // The step has no duration, or one that is shorter than the run.
+        // A step without a duration, or with a duration shorter than the run's time limit, finishes as it is.
         _ when step.For is null || step.For.First < limit => step,
-        // A pause needs a duration. A kill needs none, and is equally silent to the peers.
+        // The remaining steps would outlast the run, so they lose their duration. A pause must have a duration, so it
+        // becomes a kill of the daemon, which looks the same to the peers.
         Pause pause => step with { Verb = new Kill(pause.Nodes, DownFor: null, KilledProcess.Daemon), For = null },
-        // Any other fault loses its duration, and is never undone.
+        // Any other fault simply stays, and is never undone.
         _ => step with { For = null },
     };
 

@@ -2,13 +2,17 @@ using Ocf.Scenarios;
 
 namespace Ocf.Sim;
 
-/// <summary>The smallest scenario that was found.</summary>
+/// <summary>
+/// The result of shrinking, which reduces a failing scenario to the smallest one that still fails in the same way.
+/// </summary>
 /// <param name="Text">The scenario file, which fails with the seed that it names.</param>
 /// <param name="Seed">That seed.</param>
-/// <param name="NeedsSearch">The scenario fails only in an input order produced by the search that found it.</param>
+/// <param name="NeedsSearch">
+/// Whether the failure needs, besides the seed, the order of inputs that a search chose.
+/// </param>
 /// <param name="Failure">The failure of the original run, which this scenario reproduces.</param>
-/// <param name="Runs">How many runs it took.</param>
-/// <param name="IsMinimal">False if the budget ended it: more runs might make it smaller.</param>
+/// <param name="Runs">How many simulated runs the shrinking took.</param>
+/// <param name="IsMinimal">False if shrinking ran out of its budget, so that a smaller scenario may exist.</param>
 public sealed record ShrinkResult(
     string Text,
     ulong Seed,

@@ -17,8 +17,8 @@ public static class Shrinker
 
     /// <summary>
     /// How many other seeds are tried for the expanded scenario, which lists the run's actions as explicit steps. A
-    /// failure that depends on a lost packet recurs in that scenario only with some seeds. Finding one is worthwhile,
-    /// because a swarm is a single step, from which no faults can be removed.
+    /// failure that depends on a lost packet recurs in that scenario only with some seeds. Finding such a seed is
+    /// worthwhile: the original scenario has all random faults in one swarm step, so none of them can be removed.
     /// </summary>
     private const ulong MaxOtherSeeds = 40;
 
@@ -44,6 +44,7 @@ public static class Shrinker
         var found = SearchRunner.FindFirstRun(
             search.For(scenario), scenario, seed, options, run => Failure.FirstOf(run) is not null);
         if (found is null || Failure.FirstOf(found) is not { } failure) return null;
+
         var startSeed = seed;
         var failedRun = found;
         // If a run in the default order fails in the same way, shrink that run, so that the result needs no search.
@@ -54,14 +55,18 @@ public static class Shrinker
             failedRun = reproduction.Run;
             search = ShrinkSearch.None;
         }
+
         var tester = new CandidateTester(failure, options, budget, search, scenario.ReadWith)
         {
             // An application may need all of its nodes, and would fail for an unrelated reason with fewer.
+            // A slice with Programs runs an application beside the daemon on each node.
             MinNodes = scenario.Testbed.Slices.Any(slice => slice.Programs is not null)
                 ? scenario.Cluster.AllNodes.Count
                 : 0,
         };
         SelectStartingScenario(tester, scenario, startSeed, failedRun);
+
+        // Run the passes until a round makes the file no smaller.
         for (var round = 0; round < MaxRounds && !tester.IsBudgetExhausted; round++)
         {
             var before = tester.SmallestFile;
@@ -97,10 +102,12 @@ public static class Shrinker
     private static void SelectStartingScenario(
         CandidateTester tester, Scenario scenario, ulong seed, RunResult failedRun)
     {
+        // The narrowed scenario keeps only the expectation that has failed.
         var narrowed = ScenarioExpander.NarrowToFailure(scenario, seed, tester.Failure);
-        // Try the exact times first. Then delay each step by one tick more than the previous step, so that a step which
-        // a condition had triggered still runs after the event that made the condition true. Only the delayed version
-        // is tried with other seeds too.
+
+        // Try the exact times first. Then delay each step by one tick more than the previous step. A step that a
+        // condition had triggered then still runs after the event that made the condition true. Only this delayed
+        // version is tried with other seeds too.
         foreach (var extraDelay in (ReadOnlySpan<TimeSpan>)[TimeSpan.Zero, TimeSpan.FromTicks(1)])
         {
             var expanded = ScenarioExpander.Expand(narrowed, failedRun, tester.Failure, extraDelay);

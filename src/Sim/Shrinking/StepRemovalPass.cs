@@ -3,8 +3,8 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Delta debugging (Zeller and Hildebrandt, ddmin) over the steps: takes out halves, quarters, and so on to single
-/// steps, until each of those that are left is needed.
+/// Shrinks a failing scenario by removing steps that the failure does not need. This is delta debugging (Zeller and
+/// Hildebrandt, ddmin): it tries to remove halves of the steps, then quarters, and so on down to single steps.
 /// </summary>
 internal static class StepRemovalPass
 {
@@ -16,6 +16,7 @@ internal static class StepRemovalPass
             var anyRemoved = false;
             for (var from = 0; from < GetSteps(trials).Count;)
             {
+                // After a removal the next chunk has moved up to this position, so the position stays.
                 if (TryRemove(trials, from, chunkSize)) anyRemoved = true;
                 else from += chunkSize;
             }
@@ -25,6 +26,7 @@ internal static class StepRemovalPass
         }
     }
 
+    /// <summary>Tries the scenario without these steps, and keeps that smaller scenario if it still fails.</summary>
     private static bool TryRemove(CandidateTester trials, int from, int count)
     {
         var steps = GetSteps(trials);

@@ -20,6 +20,9 @@ internal static class StepTimePass
         TimeSpan.FromMilliseconds(10), TimeSpan.FromMilliseconds(1),
     ];
 
+    /// <summary>
+    /// Offers simpler scenario files to the tester, which keeps a candidate as <c>SmallestFile</c> if it still fails.
+    /// </summary>
     public static void Run(CandidateTester trials)
     {
         var count = ListStepTimes(trials.SmallestFile).Count;
@@ -32,9 +35,11 @@ internal static class StepTimePass
         {
             var stepIndex = i;
             foreach (var unit in RoundingUnits)
-                if (trials.TryCandidate(MapStepTimes(
-                    trials.SmallestFile, (j, time) => j == stepIndex ? TimeRounding.Round(time, unit) : time)))
-                    break;
+            {
+                var candidate = MapStepTimes(
+                    trials.SmallestFile, (j, time) => j == stepIndex ? TimeRounding.Round(time, unit) : time);
+                if (trials.TryCandidate(candidate)) break;
+            }
         }
     }
 
@@ -47,8 +52,9 @@ internal static class StepTimePass
         foreach (var shorter in CandidateGaps)
         {
             if (shorter >= gap) return;
-            if (trials.TryCandidate(
-                MapStepTimes(trials.SmallestFile, (j, time) => j < index ? time : time - gap + shorter))) return;
+            // Move this step and all later ones earlier by the same amount.
+            var candidate = MapStepTimes(trials.SmallestFile, (j, time) => j < index ? time : time - gap + shorter);
+            if (trials.TryCandidate(candidate)) return;
         }
     }
 
@@ -66,9 +72,13 @@ internal static class StepTimePass
     {
         var index = 0;
         foreach (var place in YamlTreeEditor.ListLocations(file))
-            if (ReadStepTime(place) is { } time)
-                file =
-                    YamlTreeEditor.Replace(file, place, MappingBuilder.Word(TimeText.Write(getNewTime(index++, time))));
+        {
+            if (ReadStepTime(place) is not { } time) continue;
+            var newTime = getNewTime(index, time);
+            index++;
+            file = YamlTreeEditor.Replace(file, place, MappingBuilder.Word(TimeText.Write(newTime)));
+        }
+
         return file;
     }
 

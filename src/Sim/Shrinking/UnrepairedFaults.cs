@@ -12,6 +12,10 @@ internal static class UnrepairedFaults
     /// <summary>The keys with which a step limits its own duration.</summary>
     private static readonly string[] DurationKeys = ["for", "down-for", "count"];
 
+    /// <summary>
+    /// Returns whether the shrunk scenario <paramref name="file"/> leaves more faults unrepaired than the scenario
+    /// <paramref name="before"/>, from which it was made.
+    /// </summary>
     /// <param name="verbs">The verbs of the scenario, including those of plug-ins.</param>
     public static bool HasMoreThan(YamlMapping file, YamlMapping before, VerbList verbs) =>
         CountUnrepaired(file, verbs) > CountUnrepaired(before, verbs);

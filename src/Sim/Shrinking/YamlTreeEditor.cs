@@ -2,7 +2,10 @@ using Ocf.Scenarios;
 
 namespace Ocf.Sim;
 
-/// <summary>A node of a YAML file, with its path from the root as positions and as keys.</summary>
+/// <summary>
+/// A node of a YAML file, with its path from the root. For each level, <c>Path</c> has the position within the parent,
+/// and <c>Keys</c> the mapping key. An item of a list repeats the key of the list.
+/// </summary>
 internal sealed record YamlLocation(IReadOnlyList<int> Path, IReadOnlyList<string> Keys, YamlNode Node)
 {
     public string Key => Keys.Count == 0 ? "" : Keys[^1];
@@ -35,7 +38,7 @@ internal static class YamlTreeEditor
         return places;
     }
 
-    /// <param name="replacement">Null removes the node.</param>
+    /// <summary>Returns the file with one node replaced. A null replacement removes the node.</summary>
     public static YamlMapping Replace(YamlMapping root, YamlLocation place, YamlNode? replacement) =>
         (YamlMapping)Replace(root, place.Path, depth: 0, replacement);
 

@@ -21,7 +21,7 @@ internal readonly struct EventKey : IComparable<EventKey>
 
     public long Time { get; }
 
-    public int Slot => (int)(_sequenceAndSlot & (1 << SlotBits) - 1);
+    public int Slot => (int)(_sequenceAndSlot & ((1 << SlotBits) - 1));
 
     // Branch-free, because the processor would mispredict half of these comparisons.
     public bool IsBefore(EventKey other) =>
@@ -76,6 +76,7 @@ internal sealed class EventHeap
         return keys;
     }
 
+    /// <summary>Puts the key at the root, and moves it down until none of its children is earlier.</summary>
     private void SiftDown(EventKey key)
     {
         var keys = _keys;

@@ -15,10 +15,13 @@ internal sealed class EventQueue
 {
     private const int FrontCapacity = 16;
 
-    /// <summary>How many keys move from the heap into an empty front. The rest of it is left for packets.</summary>
+    /// <summary>
+    /// How many keys move from the heap into an empty front. The other half of the front stays free for new packets.
+    /// </summary>
     private const int RefillCount = 8;
 
-    // The front is sorted latest first, so the next event is its last element.
+    // The front is sorted latest first, so the next event is its last element. Every key in the front is before every
+    // key in the heap, and the front is empty only if the heap is empty too.
     private readonly EventKey[] _front = new EventKey[FrontCapacity];
     private readonly EventHeap _heap = new();
 
@@ -42,7 +45,8 @@ internal sealed class EventQueue
 
     public ref readonly ScheduledEvent Next => ref _slab[_front[_frontCount - 1].Slot];
 
-    /// <param name="cause">The number of the event that scheduled it.</param>
+    /// <summary>Schedules an event.</summary>
+    /// <param name="cause">The number of the event that has scheduled this one.</param>
     public void Push(long time, in ScheduledEvent occurrence, long cause = 0)
     {
         var slot = _freeCount > 0 ? _freeSlots[--_freeCount] : AllocateSlot();
@@ -94,10 +98,12 @@ internal sealed class EventQueue
     {
         if (_frontCount == FrontCapacity)
         {
+            // Make room by moving the front's latest key to the heap.
             _heap.Push(_front[0]);
             Array.Copy(_front, 1, _front, 0, --_frontCount);
         }
 
+        // Shift the earlier keys towards the end, and put the new key into the gap.
         var index = _frontCount++;
         for (; index > 0 && _front[index - 1].IsBefore(key); index--) _front[index] = _front[index - 1];
         _front[index] = key;

@@ -54,6 +54,7 @@ internal sealed class NodeClock
         var localElapsed = local - _localBase;
         if (DriftPpm == 0) return _virtualBase + localElapsed;
         var rate = Million + DriftPpm;
+        // This is _virtualBase + localElapsed * Million / rate, with the division split so that it cannot overflow.
         var guess = _virtualBase + localElapsed / rate * Million + localElapsed % rate * Million / rate;
         // Correct the rounding error of the integer division.
         while (Read(guess) < local) guess++;
@@ -83,7 +84,7 @@ internal sealed class NodeClock
 
     public void Jump(long ticks) => JumpedTicks += ticks;
 
-    // Whole millions first, so that a year at a large drift does not overflow.
+    // Computes elapsed * DriftPpm / Million. Dividing first keeps a year at a large drift from overflowing.
     private long ComputeDriftTicks(long elapsed) =>
         DriftPpm == 0 ? 0 : elapsed / Million * DriftPpm + elapsed % Million * DriftPpm / Million;
 }

@@ -1,6 +1,6 @@
 namespace Ocf.Sim;
 
-/// <summary>The kinds of input that a node can receive, as codes of an <see cref="ScheduledEvent"/>.</summary>
+/// <summary>The kinds of input that a simulated node can receive, as codes of a <see cref="ScheduledEvent"/>.</summary>
 internal static class NodeInput
 {
     public const int Message = 0;
@@ -10,8 +10,10 @@ internal static class NodeInput
     /// <summary>A write to the node's store has become durable.</summary>
     public const int Durable = 2;
 
+    /// <summary>The answer to a component's call to the outside, such as to an agent or a fence device.</summary>
     public const int Reply = 3;
 
+    /// <summary>A client's request, or a notification from the node's own machine.</summary>
     public const int Command = 4;
 
     public const int Boot = 5;

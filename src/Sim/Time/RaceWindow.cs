@@ -2,19 +2,22 @@ namespace Ocf.Sim;
 
 /// <summary>
 /// The span of virtual time in which one run of a search tries other input orders. Also counts the run's choice points.
+/// A race is a moment at which several inputs are due, so that the search can choose their order.
 /// </summary>
 /// <param name="from">
-/// Null to begin at the first fault. The span then counts from the first race after the fault, because nodes notice a
-/// fault only after a timeout, and a short span would end before they exchange a message.
+/// The start of the window. If null, the window opens at the first fault, and its length counts from the first race
+/// after that fault. Nodes notice a fault only after a timeout, so a short window would otherwise close before they
+/// exchange a message.
 /// </param>
-/// <param name="span">Null for the rest of the run.</param>
+/// <param name="span">The length of the window; null for the rest of the run.</param>
 internal sealed class RaceWindow(TimeSpan? from, TimeSpan? span)
 {
+    // In ticks. Each is null while it is not known, and comparing a time with null gives false.
     private long? _from = from?.Ticks;
     private long? _until = (from + span)?.Ticks;
 
     /// <summary>
-    /// How often the search could have chosen otherwise, among inputs or among the moves of a budget.
+    /// The number of moments in this run at which the search had more than one choice.
     /// </summary>
     public int ChoicePoints { get; private set; }
 

@@ -1,15 +1,18 @@
 namespace Ocf.Sim;
 
 /// <summary>
-/// Makes the order in which nodes receive their inputs a choice. Time is divided into slots. A packet, timer, durable
-/// write or reply reaches its node at the end of the slot in which it was due, so up to one slot late, and the inputs
-/// of one slot are delivered in the chosen order. Every such order could be produced by a network with one slot more
-/// jitter and a kernel with one slot of timer slack: only packets overtake each other, while a node's timers, writes
-/// and replies stay in order. Events that belong to no node (faults, power switches) happen at their exact time.
+/// The option that lets a simulated run choose the order in which nodes receive their inputs, in order to find races.
 /// </summary>
 /// <remarks>
-/// All inputs of a slot happen at one instant, so two inputs of different nodes commute, even in the clock readings.
-/// That makes partial-order reduction sound here; delaying single packets would change the time that others see.
+/// Time is divided into slots. A packet, timer, durable write or reply reaches its node at the end of the slot in which
+/// it was due. With slots of 5 ms, packets that are due at 1 ms and 4 ms both arrive at 5 ms, in either order. Only
+/// packets overtake each other: a node's timers, writes and replies stay in order. So a real system could produce each
+/// such order, if its packets and timers were up to one slot late. Events that belong to no node, such as faults,
+/// happen at their exact time.
+/// <para>
+/// All inputs of a slot happen at the same instant, so swapping two inputs of different nodes changes nothing, not even
+/// a clock reading. A search therefore needs to try only one of those two orders (partial-order reduction).
+/// </para>
 /// </remarks>
 /// <param name="Slot">The length of a slot.</param>
 /// <param name="Order">Creates the delivery order for the run; null to use the run's own choices.</param>

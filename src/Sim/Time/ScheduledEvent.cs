@@ -19,6 +19,10 @@ internal interface IWorldPart
 /// and <see cref="Content"/>. <see cref="Incarnation"/> identifies the incarnation of the target node, so that events
 /// for a previous one can be recognised.
 /// </summary>
+/// <remarks>
+/// <see cref="Digest"/> holds a hash of the content, for the trace of the run. A node's timer uses it instead for the
+/// due time on that node's clock.
+/// </remarks>
 internal readonly record struct ScheduledEvent(
     IWorldPart Part,
     int Code,

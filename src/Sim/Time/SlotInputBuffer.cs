@@ -10,7 +10,7 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class SlotInputBuffer(long slotTicks, IDeliveryOrder order)
 {
-    // The waiting inputs, as parallel lists: the events, their descriptions, and their causes.
+    // The waiting inputs, as parallel lists: the events, their descriptions for the IDeliveryOrder, and their causes.
     private readonly List<ScheduledEvent> _events = [];
     private readonly List<DueInput> _inputs = [];
     private readonly List<long> _causes = [];
@@ -19,7 +19,8 @@ internal sealed class SlotInputBuffer(long slotTicks, IDeliveryOrder order)
     private readonly List<DueInput> _candidates = [];
     private long _lastId;
 
-    // Whether an event for a shared part of the world, which no single node owns, was scheduled since the last choice.
+    // Whether an event that no single node owns has been scheduled since the last choice. Such an event belongs to a
+    // part of the simulated world that the nodes share.
     private bool _touchedSharedState;
 
     public int Count => _events.Count;
@@ -43,6 +44,7 @@ internal sealed class SlotInputBuffer(long slotTicks, IDeliveryOrder order)
         _inputs.Add(DescribeInput(occurrence, _lastId++));
     }
 
+    /// <summary>Lets the delivery order choose a candidate, and removes and returns the chosen input.</summary>
     public ScheduledEvent DequeueChosen(long now, out long cause)
     {
         CollectCandidates();
@@ -77,10 +79,15 @@ internal sealed class SlotInputBuffer(long slotTicks, IDeliveryOrder order)
         _causes.RemoveAt(index);
     }
 
-    // Lists the inputs that may be delivered next. A lane holds one node's inputs of one kind and from one sender.
-    // Packets may overtake each other, so all of them are candidates. Timers, writes and replies may not, so only the
-    // first in each lane is. The list is sorted by lane, so that it does not depend on the order of sending. Otherwise
-    // two runs that differ only in the order of independent inputs would continue differently.
+    /// <summary>Fills the list of candidates with the inputs that may be delivered next.</summary>
+    /// <remarks>
+    /// A lane holds one node's inputs of one kind and from one sender. Packets may overtake each other, so all packets
+    /// are candidates. Timers, writes and replies keep their order, so only the first in each lane is a candidate.
+    /// <para>
+    /// The candidates are sorted by lane, so that the list does not depend on the order of sending. Otherwise two runs
+    /// that differ only in the order of independent inputs would continue differently.
+    /// </para>
+    /// </remarks>
     private void CollectCandidates()
     {
         _candidates.Clear();
@@ -96,10 +103,12 @@ internal sealed class SlotInputBuffer(long slotTicks, IDeliveryOrder order)
 
     private static DueInput DescribeInput(in ScheduledEvent occurrence, long id)
     {
-        // A lane packs the node, the kind of input, and the sender, which is 0xff for a local input.
+        const int localSender = 0xff;
         var node = occurrence.Part.Owner is { } owner ? owner.Index : -1;
-        var from = occurrence.Code == NodeInput.Message ? (int)occurrence.Number : 0xff;
-        return new DueInput(id, node, node << 16 | occurrence.Code << 8 | from)
+        // An event's Code is the kind of input. The Number of a message is the index of its sender.
+        var from = occurrence.Code == NodeInput.Message ? (int)occurrence.Number : localSender;
+        var lane = node << 16 | occurrence.Code << 8 | from;
+        return new DueInput(id, node, lane)
         {
             IsRoutine = occurrence.Code == NodeInput.Timer
                 || occurrence.Content is Heartbeat or NetworkBeat or KeepAlive or SizeProbe,

@@ -6,7 +6,10 @@ namespace Ocf.Sim;
 /// <summary>Cached facts that the simulator needs about one type of event.</summary>
 /// <param name="Hash">The hash of the type's name, for the trace.</param>
 /// <param name="Tag">The number of a message; -1 for other events.</param>
-/// <param name="Probes">The indexes of the probes that watch the type; null if no slice observes it.</param>
+/// <param name="Probes">
+/// The indexes of the coverage points (<c>Testbed.Probes</c>) that watch this type of event; null if no part of the
+/// testbed observes the type.
+/// </param>
 internal sealed record EventType(Type Type, ulong Hash, int Tag, int[]? Probes);
 
 /// <summary>Finds the <see cref="EventType"/> of an event, which every step of every node needs.</summary>

@@ -5,9 +5,17 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// A recovery client. It finds the branches that other clients left prepared in a node's store, and commits or rolls
-/// them back as its own node instructs.
+/// A simulated client that recovers interrupted two-phase commits. A branch is the part of a transaction that runs in
+/// one store, and a client that has died may leave its branches prepared but undecided.
 /// </summary>
+/// <remarks>
+/// <list type="number">
+/// <item>The client lists the prepared branches on the node <c>store</c>.</item>
+/// <item>It reports them to its own node, which answers with orders to commit or roll back.</item>
+/// <item>It carries out one order each time it wakes.</item>
+/// <item>It reports the results, which may bring further orders. It ends when it gets none.</item>
+/// </list>
+/// </remarks>
 internal sealed class AppendRecoveryClient(AppendWorkload workload, SimNode node, SimNode store, RandomSource random)
     : ITimerTarget
 {
@@ -16,8 +24,8 @@ internal sealed class AppendRecoveryClient(AppendWorkload workload, SimNode node
 
     public void Begin() => new SimCall(store, answer =>
     {
-        // Ask only if branches are prepared. An unreported commit is harmless, and each query is a command of the
-        // replicated state.
+        // Ask for orders only if a branch is prepared, because each request costs a command of the replicated state.
+        // If a branch was committed and that was never reported, no harm is done.
         if (answer is BranchesTold { Branches: { Count: > 0 } branches })
             RequestRecoveryOrders(branches.Select(branch => CreateReport(branch, BranchState.Prepared)));
         else End();
@@ -27,6 +35,7 @@ internal sealed class AppendRecoveryClient(AppendWorkload workload, SimNode node
     {
         if (!_orders.TryDequeue(out var order))
         {
+            // All orders have been carried out, so report their results.
             RequestRecoveryOrders(_reports);
             _reports.Clear();
             return;
@@ -35,6 +44,7 @@ internal sealed class AppendRecoveryClient(AppendWorkload workload, SimNode node
         new SimCall(store, answer =>
         {
             if (answer is BranchTold response) _reports.Add(CreateReport(order.Branch, response.State));
+            // Make the checkers that watch clients and operators run again.
             workload.World.Truth.ChangedAspects |= Aspect.Operators;
             workload.WakeAfterThinkTime(this, random);
         }).Send(new EndBranch(order.Branch, order.Action == BranchAction.Commit));

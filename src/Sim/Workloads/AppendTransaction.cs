@@ -19,7 +19,11 @@ internal sealed class AppendTransaction(
 {
     private readonly Queue<BranchOrder> _orders = [];
     private readonly List<BranchReport> _reports = [];
+
+    // The client dies after a random number of steps, unless its transaction ends first.
     private long _stepsUntilDeath = random.Below(50);
+
+    // The call that began the transaction. Each report of branches is a further call, with the next number.
     private ClientCall _call;
     private ulong _lastCallNumber;
     private string _transactionId = "";
@@ -44,6 +48,7 @@ internal sealed class AppendTransaction(
             return;
         }
 
+        // An empty id means that the transaction never began, so there is no outcome to record.
         if (_transactionId != "") workload.RecordOutcome(valueToAppend, response.Outcome);
         foreach (var order in response.Orders) _orders.Enqueue(order);
         if (_orders.Count == 0) OnEnded();
@@ -71,6 +76,10 @@ internal sealed class AppendTransaction(
         workload.StartReplacementClient(random);
     }
 
+    /// <summary>
+    /// Reads from one store. After the last store, it records the transaction in the workload's history, and queues the
+    /// first report of each branch.
+    /// </summary>
     private void ReadPart(AppendTransactionPart part) => new SimCall(part.Store, answer =>
     {
         if (answer is not StoreTold response)
@@ -94,9 +103,12 @@ internal sealed class AppendTransaction(
         workload.WakeAfterThinkTime(this, random);
     }).Send(part.ReadRequest);
 
+    /// <summary>Sends one of the monitor's orders to its store, and queues the result for the next report.</summary>
     private void ExecuteBranchOrder(BranchOrder order)
     {
         var part = parts.Single(each => each.Name == order.Participant);
+
+        // The store that was read is gone with its disk, so the client gives up.
         if (part.IsDiskReplaced)
         {
             OnEnded();
@@ -110,7 +122,10 @@ internal sealed class AppendTransaction(
         {
             var state = (answer as BranchTold)?.State ?? BranchState.Unreachable;
             _reports.Add(new BranchReport(order.Participant, order.Branch, state));
+
+            // Tell the simulator's checkers that the state which they observe has changed.
             workload.World.Truth.ChangedAspects |= Aspect.Operators;
+
             // Occasionally a client hangs long enough for a node to restart.
             var hangs = random.Below(20) == 0;
             workload.WakeAfterThinkTime(this, random, multiplier: hangs ? 50 : 1);

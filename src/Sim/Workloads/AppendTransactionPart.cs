@@ -54,6 +54,7 @@ internal sealed record AppendTransactionPart(SimNode Store, IReadOnlyList<(strin
         return new(branch, [.. reads], [.. writes], isOnePhase);
     }
 
+    /// <summary>Names a list. A replacement disk holds a different store, so its lists get different names.</summary>
     private string GetListName(string key) =>
         _diskNumberAtRead == 0 ? $"{Name}/{key}" : $"{Name}/{key} on disk {_diskNumberAtRead + 1}";
 

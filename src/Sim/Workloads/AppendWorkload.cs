@@ -6,9 +6,9 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Simulates clients that append to lists in the stores of several nodes within transactions, and other clients that
-/// recover the branches left behind. MODEL: a client reaches the stores of all nodes, and dies when it loses the
-/// connection to its own node.
+/// Simulates clients that append to lists in the stores of several nodes within transactions. A transaction has one
+/// "branch" in each store. Other clients recover the branches that a dead client has left unfinished. MODEL: a client
+/// reaches the stores of all nodes, and dies when it loses the connection to its own node.
 /// </summary>
 internal sealed class AppendWorkload(World world, Workload workload) : SimWorkload(world, workload)
 {
@@ -29,6 +29,7 @@ internal sealed class AppendWorkload(World world, Workload workload) : SimWorklo
 
     public void RecordTransaction(ListTransaction transaction) => _history.Add(transaction);
 
+    /// <summary>Records the outcome of the transaction that appended this value, which identifies it.</summary>
     public void RecordOutcome(string value, TransactionOutcome outcome)
     {
         if (outcome == TransactionOutcome.Open) return;
@@ -42,23 +43,27 @@ internal sealed class AppendWorkload(World world, Workload workload) : SimWorklo
 
     protected override void BeginOn(SimNode node, RandomSource random)
     {
+        // The base class says whether the workload's period, in which new transactions begin, is still running.
         var isOver = !base.IsActive;
         if (isOver && _endedSinceCheck > 0) CheckHistory();
         // One client in four does recovery instead of a transaction. Once no more transactions begin, all do.
         if (isOver || random.Below(4) == 0)
         {
-            new AppendRecoveryClient(this, node, World.Nodes.ElementAt((int)random.Below(World.Nodes.Count())), random)
-                .Begin();
+            var store = World.Nodes.ElementAt((int)random.Below(World.Nodes.Count()));
+            new AppendRecoveryClient(this, node, store, random).Begin();
             return;
         }
 
+        // The transaction involves a random subset of the stores, and appends a value that no other transaction uses.
         var parts =
             World.Nodes.Where(_ => random.CoinFlip())
                 .Select(store => new AppendTransactionPart(store, [.. DrawKeys(random)]));
-        var value = string.Create(CultureInfo.InvariantCulture, $"{++_lastValue}");
+        _lastValue++;
+        var value = string.Create(CultureInfo.InvariantCulture, $"{_lastValue}");
         new AppendTransaction(this, node, random, value, [.. parts]).Begin();
     }
 
+    /// <summary>Draws one key or two consecutive keys. Each is read, and by a coin flip also appended to.</summary>
     private IEnumerable<(string Key, bool IsAppended)> DrawKeys(RandomSource random)
     {
         var first = random.Below(KeyCount);
@@ -70,6 +75,8 @@ internal sealed class AppendWorkload(World world, Workload workload) : SimWorklo
     {
         _endedSinceCheck = 0;
         if (_history.FindAnomaly() is not { } anomaly) return;
+
+        // Record the violation, and mark a change, so that the checkers run and find it.
         World.Transactions.Blame(anomaly);
         World.Truth.ChangedAspects |= Aspect.Operators;
     }

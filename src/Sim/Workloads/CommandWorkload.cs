@@ -6,11 +6,20 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Simulates clients on the nodes that move, restart or clean up a resource. MODEL: each sends its command to some
-/// node, and retries on others until it is answered as done. It may then send the command once more, as if that answer
-/// had been lost. Once the cluster may have forgotten the command's idempotency key, the client makes one last attempt,
-/// marked as a retry as the .NET client does.
+/// Simulates clients on the nodes that move, restart or clean up a resource. It tests that a repeated command takes
+/// effect only once.
 /// </summary>
+/// <remarks>
+/// MODEL: each client has one command with an idempotency key, by which the cluster recognizes a repetition.
+/// <list type="number">
+/// <item>The client sends the command to some node, and retries on others until it is answered as done.</item>
+/// <item>It may then send the command again, as if that answer had been lost.</item>
+/// <item>
+/// The cluster remembers only the latest keys. Once it may have forgotten this key, the client makes one last attempt,
+/// which is marked as a retry, as the .NET client does.
+/// </item>
+/// </list>
+/// </remarks>
 internal sealed class CommandWorkload(World world, Workload workload) : SimWorkload(world, workload)
 {
     /// <summary>
@@ -32,30 +41,31 @@ internal sealed class CommandWorkload(World world, Workload workload) : SimWorkl
             action,
             World.Configuration.NameOf(node.Id),
             _resource,
-            TimeSpan.FromSeconds(20),
+            Patience: TimeSpan.FromSeconds(20),
             IsToBeCarriedOut: false,
             idempotencyKey,
-            IsForced: action == OperatorAction.Move); // The resource may be disabled.
+            // The resource may be disabled, and only a forced move is accepted although it cannot happen now.
+            IsForced: action == OperatorAction.Move);
         World.Truth.CommandRecorder.Record(action, node.Id, World.Configuration.FindGroupWith(_resource));
         new Client(this, order, random).OnWake();
     }
 
+    /// <summary>Sends one command, as often as the class's remarks describe.</summary>
     private sealed class Client(CommandWorkload workload, OrderGiven order, RandomSource random) : ITimedClient
     {
         private readonly long _commandNumber = workload._commandCount;
+        // How many more times the command must be answered as done before this client finishes.
         private long _remainingSuccesses = random.Between(1, 3);
         private SimNode? _node;
         private ClientCall _call;
 
-        /// <summary>Gives the command.</summary>
+        /// <summary>Makes one attempt: sends the command to a random running member.</summary>
         public void OnWake()
         {
             _node = workload.World.Nodes.PickRunningMember(random);
             var mayBeForgotten = workload._commandCount - _commandNumber > KeyRetentionCommands;
             if (mayBeForgotten) _remainingSuccesses = 0;
-            if (_node is null
-                || (mayBeForgotten
-                    && workload.World.Truth.Beliefs.ViewOf(_node.Id) is not { Level: >= FeatureLevel.CommandRetries }))
+            if (_node is null || (mayBeForgotten && !SupportsRetries(_node)))
             {
                 RetryOrFinish();
                 return;
@@ -73,6 +83,7 @@ internal sealed class CommandWorkload(World world, Workload workload) : SimWorkl
         {
             if (answer is OrderAnswered { Outcome: OperatorOutcome.Done })
             {
+                // Once is the command's idempotency key.
                 workload.World.CompletedCommandKeys.Add(order.Once);
                 _remainingSuccesses--;
             }
@@ -82,6 +93,10 @@ internal sealed class CommandWorkload(World world, Workload workload) : SimWorkl
         }
 
         public void OnEnded() => RetryOrFinish();
+
+        /// <summary>Whether the node's view has a protocol level at which a command can be marked as a retry.</summary>
+        private bool SupportsRetries(SimNode node) =>
+            workload.World.Truth.Beliefs.ViewOf(node.Id) is { Level: >= FeatureLevel.CommandRetries };
 
         private void RetryOrFinish()
         {

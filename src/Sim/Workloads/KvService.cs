@@ -4,12 +4,15 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// A key-value service on storage that all nodes share, like a database on a mirrored disk. MODEL: a copy runs on each
-/// node where the service's resources are actually active. A copy reads the storage once, at its start, and answers
-/// from memory. It writes to the storage and to its memory atomically. One copy at a time is therefore a correct
-/// register; two copies are not, nor is a copy that writes after another has taken over. A copy ends with its
-/// resources, and loses its pending work. A frozen machine does nothing, and later continues where it stopped.
+/// A simulated key-value service on storage that all nodes share, like a database on a mirrored disk. It answers
+/// correctly only while the cluster runs it on one node at a time, so its clients notice a split brain.
 /// </summary>
+/// <remarks>
+/// MODEL: a copy runs on each node where all of the service's resources are actually active. A copy reads the storage
+/// once, at its start, and answers from memory. It writes to the storage and to its memory atomically. It thus misses
+/// the writes of a second copy, and gives stale answers. A copy ends with its resources, and loses its pending work. A
+/// frozen machine does nothing, and later continues where it stopped.
+/// </remarks>
 internal sealed class KvService(World world, IReadOnlyList<int> resources, int keys)
 {
     private readonly long?[] _storage = new long?[keys];
@@ -37,6 +40,7 @@ internal sealed class KvService(World world, IReadOnlyList<int> resources, int k
     {
         request.IsDone = true;
         ref var cached = ref copy.Memory[request.Key];
+        // A compare-and-set is refused if the key does not have the expected value.
         request.IsRefused = request.Function == KvFunction.Cas && cached != request.Expected;
         if (request.Function == KvFunction.Read)
         {

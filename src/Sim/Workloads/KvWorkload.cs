@@ -142,6 +142,7 @@ internal sealed class KvWorkload : IWorldPart, IClientWorkload
             nodesToSkip--;
         }
 
+        // Instance remembers the copy that serves now. If the node later has another copy or none, this one has ended.
         request.Instance = _service.CopyOn(request.Node);
         Schedule(client.RandomSource.Draw(Latency), RequestArrives, request);
     }
@@ -171,6 +172,7 @@ internal sealed class KvWorkload : IWorldPart, IClientWorkload
         if (!isGone && !IsFrozen(request)) return false;
         if (!isGone) _frozenRequests.Add(request);
         var deadline = request.InvokedAt + _workload.Timeout.Ticks;
+        // A request that has already timed out is no longer the pending one, and needs no second timeout.
         if (request.Client.PendingRequest == request)
             Schedule(Math.Max(0, deadline - _world.Simulation.Now), RequestTimesOut, request);
         return true;
@@ -179,6 +181,9 @@ internal sealed class KvWorkload : IWorldPart, IClientWorkload
     private bool IsFrozen(KvRequest request) =>
         _service.CopyOn(request.Node) == request.Instance && _world.Nodes[request.Node.Index].IsPaused;
 
+    /// <summary>
+    /// Records the outcome, and schedules the client's next request. Does nothing if the request has already timed out.
+    /// </summary>
     private void CompleteRequest(KvRequest request, EntryType type, string error = "")
     {
         var client = request.Client;

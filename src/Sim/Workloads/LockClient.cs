@@ -164,6 +164,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
             var timeout = random.Below(4) == 0 ? TimeSpan.Zero : DrawTimeout();
             if (random.Below(3) == 0) flags |= LockFlags.NotifyOfEach;
             var parentCall = _call.Number - 1; // Zero if the lock has no ancestor.
+            // A lock is named either by text or by a binary name, never by both.
             SendToNode(
                 new TakeLock(plan.Name, mode, timeout, _clientTag, Owner: "", (uint)flags, parentCall, plan.Range)
                 {
@@ -232,7 +233,8 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
     {
         _isPurging = true;
         Ledger.Ended(plan.Path, this, isClean: false);
-        SendToNode(new PurgeLocks(_call.Number - 1, plan.Name, Node: "", _clientTag) { Call = _call });
+        var parentCall = _call.Number - 1; // Zero if the lock has no ancestor.
+        SendToNode(new PurgeLocks(parentCall, plan.Name, Node: "", _clientTag) { Call = _call });
     }
 
     private void End(bool isClean)

@@ -15,6 +15,7 @@ namespace Ocf.Sim;
 internal sealed record LockPlan(
     string Name, string Path, LockspaceRules? Space, bool HasParent, LockRange? Range, bool IsPersistent)
 {
+    /// <summary>The timeout that means "wait without a limit".</summary>
     public static readonly TimeSpan Forever = TimeSpan.FromTicks(-1);
 
     /// <summary>A lock name that is not valid text, such as a file system would use.</summary>
@@ -28,7 +29,7 @@ internal sealed record LockPlan(
     /// </summary>
     public bool IsLongHeld { get; private init; }
 
-    /// <summary>How many locks are above it, counting the lockspace.</summary>
+    /// <summary>How many requests must precede this lock: one for its lockspace, and one for its parent.</summary>
     public int AncestorCount => (Space is null ? 0 : 1) + (HasParent ? 1 : 0);
 
     /// <summary>
@@ -58,11 +59,13 @@ internal sealed record LockPlan(
             {
                 Name = "file", Path = "file", Range = new(rangeStart, rangeStart + (ulong)random.Below(3)),
             },
+            // A lock that is held long.
             3 or 4 => basic with { Name = "calm", Path = "calm", IsLongHeld = true },
             _ => basic,
         };
     }
 
+    /// <summary>Picks a random lock mode. A long-held lock mostly gets a mode that does not write.</summary>
     public LockMode DrawMode(RandomSource random)
     {
         const int ModeCount = 6;

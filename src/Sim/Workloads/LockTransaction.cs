@@ -12,6 +12,7 @@ internal sealed class LockTransaction(
     LockWorkload workload, SimNode node, RandomSource random, IReadOnlyList<string> lockNames)
     : ILockClient
 {
+    // The call that requests the first lock. Each further lock uses the next call number.
     private ClientCall _call;
     private uint _priority;
     private int _acquiredCount;
@@ -49,6 +50,8 @@ internal sealed class LockTransaction(
         var name = lockNames[_acquiredCount];
         _acquiredCount++;
         Ledger.Granted(name, this, node.Id, response);
+
+        // Make the checkers run again, because the set of held locks has changed.
         workload.World.Truth.ChangedAspects |= Aspect.Operators;
         if (_acquiredCount < lockNames.Count) AcquireNext();
         else workload.WakeAfterThinkTime(this, random);
@@ -76,6 +79,8 @@ internal sealed class LockTransaction(
     private void AcquireNext()
     {
         var owner = $"{node.Id}/{_call.Session}";
+
+        // One request in three is for a shared lock.
         var mode = random.Below(3) == 0 ? LockMode.ProtectedRead : LockMode.Exclusive;
         var request = new TakeLock(lockNames[_acquiredCount], mode, LockPlan.Forever, Text: "", owner)
         {

@@ -18,23 +18,35 @@ internal sealed class LockWorkload(World world, Workload workload) : SimWorkload
     /// </summary>
     public LockTransaction? HighestPriorityTransaction { get; set; }
 
+    /// <summary>Returns a transaction priority that is higher than all earlier ones.</summary>
     public uint NextPriority() => ++_lastPriority;
 
+    /// <summary>Returns a value that no client of this workload has used before.</summary>
     public long NextValue() => ++_lastValue;
 
     /// <summary>
-    /// Triggers a check. The node has received the last release by now, so a claim that waits for it can be decided.
+    /// Makes the checkers look again after a client has finished. The node has received the last release by now, so a
+    /// scenario's claim that waits for that release can be decided.
     /// </summary>
     protected override void OnSlotFinished() => World.Truth.ChangedAspects |= Aspect.Operators;
 
     protected override void BeginOn(SimNode node, RandomSource random)
     {
         var first = random.Below(KeyCount);
-        ILockClient client = KeyCount > 1 && random.Below(4) == 0
-            ? new LockTransaction(
-                this, node, random, [$"l{first}", $"l{(first + 1 + random.Below(KeyCount - 1)) % KeyCount}"])
-            : new LockClient(
-                this, node, random, LockPlan.Draw($"l{first}", World.Configuration.NameOf(node.Id), random));
+        // One client in four runs a transaction over two different locks.
+        var isTransaction = KeyCount > 1 && random.Below(4) == 0;
+        ILockClient client;
+        if (isTransaction)
+        {
+            var second = (first + 1 + random.Below(KeyCount - 1)) % KeyCount;
+            client = new LockTransaction(this, node, random, [$"l{first}", $"l{second}"]);
+        }
+        else
+        {
+            var plan = LockPlan.Draw($"l{first}", World.Configuration.NameOf(node.Id), random);
+            client = new LockClient(this, node, random, plan);
+        }
+
         client.Begin();
     }
 }

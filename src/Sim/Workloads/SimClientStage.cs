@@ -34,6 +34,7 @@ internal sealed class SimClientStage(World world) : IClientEnvironment, IWorldPa
 
     public List<EntryHolder> HoldersOf(string key)
     {
+        // The caller may modify the returned list, so tell the checkers that there may be a change.
         world.Truth.ChangedAspects |= Aspect.Operators;
         if (world.Holders.TryGetValue(key, out var holders)) return holders;
         holders = [];
@@ -45,6 +46,10 @@ internal sealed class SimClientStage(World world) : IClientEnvironment, IWorldPa
 
     public void Trace(string line) => world.Trace.AddWorldEvent(Now, "client", node: null, line);
 
+    /// <summary>
+    /// A client's connection to a simulated node. Each call copies the session from <paramref name="first"/>, and
+    /// has its own number.
+    /// </summary>
     private sealed class Link(SimNode node, ClientCall first) : IClientConnection
     {
         public ulong Session => first.Session;

@@ -4,12 +4,16 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// A transaction coordinator outside the cluster, whose branches are transactions of the cluster. MODEL: it never
-/// forgets a decision, and delivers it only during recovery, through any node. It rolls back a branch whose vote it has
-/// not received.
+/// Simulates an external transaction manager (a "superior") in a two-phase commit. Each of its branches is a
+/// transaction of the cluster, which is its "subordinate".
 /// </summary>
+/// <remarks>
+/// MODEL: the superior never forgets a decision, and delivers decisions only during recovery, through any node. It
+/// rolls back a branch whose vote it has not received.
+/// </remarks>
 internal sealed class SimSuperior(World world, string name)
 {
+    // By transaction id: true for a commit, and false for a rollback.
     private readonly Dictionary<string, bool> _decisions = [];
 
     public string Name => name;
@@ -20,6 +24,8 @@ internal sealed class SimSuperior(World world, string name)
     public bool Decide(string transaction, bool isCommit)
     {
         if (!_decisions.TryAdd(transaction, isCommit)) return _decisions[transaction];
+
+        // Record the new outcome in the test oracle, and flag the change so that the checkers run.
         world.Transactions.Told(transaction, isCommit ? TransactionOutcome.Committed : TransactionOutcome.RolledBack);
         world.Truth.ChangedAspects |= Aspect.Operators;
         return isCommit;
@@ -29,11 +35,23 @@ internal sealed class SimSuperior(World world, string name)
     /// Asks the node for this coordinator's prepared branches, and sends the decision for each. An undecided branch is
     /// rolled back.
     /// </summary>
-    public void Recover(SimNode node, Action onDone) => new SimCall(node, answer =>
+    public void Recover(SimNode node, Action onDone)
     {
-        foreach (var branch in (answer as SubordinatesListed)?.Branches ?? [])
-            new SimCall(node, _ => { }).Send(
-                new DecideSubordinate(Name, branch, Decide(branch, isCommit: false), IsHeuristic: false));
-        onDone();
-    }).Send(new ListSubordinates(Name));
+        var listCall = new SimCall(node, answer =>
+        {
+            var preparedBranches = (answer as SubordinatesListed)?.Branches ?? [];
+            foreach (var branch in preparedBranches) SendDecision(node, branch);
+            onDone();
+        });
+        listCall.Send(new ListSubordinates(Name));
+    }
+
+    /// <summary>Sends a branch's decision to the node, and ignores the answer.</summary>
+    private void SendDecision(SimNode node, string branch)
+    {
+        var call = new SimCall(node, _ => { });
+        // Decide returns the earlier decision if there is one, so only an undecided branch is rolled back.
+        var isCommit = Decide(branch, isCommit: false);
+        call.Send(new DecideSubordinate(Name, branch, isCommit, IsHeuristic: false));
+    }
 }

@@ -5,9 +5,14 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// A recovery client. It resolves the branches that other clients left prepared in a store, until none is left or it
-/// dies.
+/// A simulated client that recovers the transactions which other clients left unfinished in a store. A branch is the
+/// part of a transaction that runs in one store.
 /// </summary>
+/// <remarks>
+/// The client reports the store's prepared branches to its node, which answers with an order to commit or roll back
+/// each. The client executes one order per step, and then reports the results and asks again. It ends when the node has
+/// no more orders, or after a random number of steps, which simulates a crash.
+/// </remarks>
 internal sealed class StoreRecoveryClient(
     TransactionWorkload workload, SimNode node, RandomSource random, SimTransactionStore store)
     : ITimedClient
@@ -38,8 +43,8 @@ internal sealed class StoreRecoveryClient(
     public void OnWake()
     {
         if (_isOver) return;
-        // Do not die while settling: clients that always die within 30 steps would never finish a longer list of
-        // branches.
+        // Do not crash once the workload's time is over and only recovery goes on (IsSettling). Clients that always
+        // crash within 30 steps would never finish a longer list of branches.
         var dies = _stepsUntilDeath == 0 && !workload.IsSettling;
         _stepsUntilDeath--;
         if (dies || !node.IsRunning)
@@ -61,6 +66,7 @@ internal sealed class StoreRecoveryClient(
         if (HasSuccessor) workload.StartReplacementClient(random);
     }
 
+    /// <summary>Sends the node the results so far and the branches that are still prepared, in a new call.</summary>
     private void RequestRecoveryOrders()
     {
         _call = _call with { Number = _call.Number + 1 };

@@ -5,16 +5,21 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// One client of a <see cref="TransactionWorkload"/>. It works in some stores, and reports its branches (one per store)
-/// to the cluster's transaction monitor. The monitor answers with orders to prepare, commit or roll back the branches,
-/// which the client executes one at a time. The client may die before any step. If its node's daemon ends, it finishes
-/// the orders that it has and asks for no more.
-/// <para>
-/// One transaction in five is a subordinate: the monitor only prepares it, and an outside coordinator, the
-/// <see cref="SimSuperior"/>, decides whether it commits. <c>group</c> names the process group whose quorum the commit
-/// requires, or is empty.
-/// </para>
+/// One simulated client of a <see cref="TransactionWorkload"/>, which runs one distributed transaction.
 /// </summary>
+/// <remarks>
+/// <list type="number">
+/// <item>The client begins a transaction at the cluster's transaction monitor, and is given its id.</item>
+/// <item>It reports one branch, that is, one part of the transaction, for each of its stores.</item>
+/// <item>The monitor answers with orders to prepare, commit or roll back the branches.</item>
+/// <item>The client executes one order each time it wakes, and reports the results after the last one.</item>
+/// <item>The last two steps repeat until an answer has no orders.</item>
+/// </list>
+/// The client may die before any step. If its node's daemon ends, it finishes the orders that it has and asks for no
+/// more. One transaction in five is a subordinate: the monitor only prepares it, and an outside coordinator, the
+/// <see cref="SimSuperior"/>, decides whether it commits. <c>group</c> names the process group whose quorum the commit
+/// requires; an empty string means none.
+/// </remarks>
 internal sealed class TransactionClient(
     TransactionWorkload workload, SimNode node, RandomSource random, IReadOnlyList<SimTransactionStore> stores,
     string group)
@@ -62,14 +67,23 @@ internal sealed class TransactionClient(
             workload.Superior.Decide(_transactionId, isCommit: random.Below(2) == 0);
         var mayCommit = response.Outcome == TransactionOutcome.Prepared
             || response.Orders.Any(order => order.Action is BranchAction.Commit or BranchAction.CommitAtOnce);
-        // Blame reports a violation to the checker, and Told records the outcome that the client was given.
+        // No client ever joins EmptyGroup, so that group has no quorum, and a commit is a violation.
         if (mayCommit && group == TransactionWorkload.EmptyGroup)
             workload.World.Transactions.Blame($"{_transactionId} may commit, and has named a group without voters");
+        // Record the outcome that the client was given, and have the invariants checked again.
         workload.World.Transactions.Told(_transactionId, response.Outcome);
         workload.World.Truth.ChangedAspects |= Aspect.Operators;
+
         foreach (var order in response.Orders) _orders.Enqueue(order);
-        if (_orders.Count == 0) End();
-        else workload.WakeAfterThinkTime(this, random, multiplier: random.Below(10) == 0 ? 10 : 1);
+        if (_orders.Count == 0)
+        {
+            End();
+            return;
+        }
+
+        // One time in ten, the client is ten times slower than normal.
+        var slowdown = random.Below(10) == 0 ? 10 : 1;
+        workload.WakeAfterThinkTime(this, random, multiplier: slowdown);
     }
 
     /// <summary>Called when the node's daemon ends.</summary>
@@ -107,6 +121,7 @@ internal sealed class TransactionClient(
 
     private void SendBranchReports()
     {
+        // Each report is a new call, and names the transaction by the number of the call that began it.
         var call = _call with { Number = ++_lastCallNumber };
         var superior = _isSubordinate ? new SuperiorBranch(workload.Superior.Name, _transactionId) : null;
         node.Schedule(

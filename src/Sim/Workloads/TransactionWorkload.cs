@@ -7,6 +7,11 @@ namespace Ocf.Sim;
 /// left behind. A branch is the part of a transaction in one store, and is in doubt while it is prepared but undecided.
 /// Recovery continues until no store has a branch in doubt. See section 4.3.6 of the OCF paper.
 /// </summary>
+/// <remarks>
+/// The workload has two phases. First it runs transactions and recovery side by side. When its time is over, it is
+/// <i>settling</i>: no transaction begins, and only recovery goes on. The <i>superior</i> is a transaction manager
+/// outside the cluster, which decides some of the transactions, and has a recovery of its own.
+/// </remarks>
 internal sealed class TransactionWorkload : SimWorkload, ITimerTarget
 {
     /// <summary>No client joins this group, so no transaction that names it may commit.</summary>
@@ -25,6 +30,8 @@ internal sealed class TransactionWorkload : SimWorkload, ITimerTarget
     private int _openTransactions;
     private int _settlingRounds;
     private bool _hasStartedClientThisRound;
+
+    // Null until the first round. A RandomSource is a struct, hence the uses of Value.
     private RandomSource? _recoveryRandom;
 
     /// <param name="suffix">
@@ -56,7 +63,8 @@ internal sealed class TransactionWorkload : SimWorkload, ITimerTarget
     }
 
     /// <summary>
-    /// Runs periodically to start extra recovery clients, because all regular clients may be waiting for frozen nodes.
+    /// Runs one round. If no client has started since the last round although a branch is in doubt, it starts an extra
+    /// client, because all regular clients may be waiting for frozen nodes.
     /// </summary>
     public void OnWake()
     {
@@ -74,7 +82,7 @@ internal sealed class TransactionWorkload : SimWorkload, ITimerTarget
 
     /// <summary>
     /// Recovers the superior and all stores. Clients that choose nodes and stores at random might leave a branch in
-    /// doubt for longer than the transaction invariant S8 allows.
+    /// doubt for so long that the run would fail invariant S8, which checks transactions.
     /// </summary>
     private void RecoverAll(RandomSource random)
     {
@@ -93,19 +101,21 @@ internal sealed class TransactionWorkload : SimWorkload, ITimerTarget
         // One client in three does recovery instead of a transaction. Once no more transactions begin, all do.
         if (IsSettling || random.Below(3) == 0)
         {
+            // One recovery in three is the superior's. The others recover a random store.
             if (random.Below(3) == 0) Superior.Recover(node, () => StartReplacementClient(random));
             else new StoreRecoveryClient(this, node, random, _stores[random.Below(_stores.Length)]).Begin();
             return;
         }
 
         _openTransactions++;
+        // The transaction uses a random number of consecutive stores, wrapping around at the end of the array.
         var firstStoreIndex = random.Below(_stores.Length);
         var storeCount = 1 + random.Below(_stores.Length);
         SimTransactionStore[] usedStores =
             [.. Enumerable.Range(0, (int)storeCount)
                 .Select(number => _stores[(firstStoreIndex + number) % _stores.Length])];
-        // The commit may require the quorum of a process group. Another workload's clients join g0, which has no quorum
-        // rule, and g1, which has one.
+        // The commit may require the quorum of a process group; an empty name requires none. The clients of another
+        // workload join the group g0, which has no quorum rule, and g1, which has one and is drawn twice as often.
         var group = _usesGroupQuorum ? random.OneOf("g0", "g1", "g1", EmptyGroup) : "";
         new TransactionClient(this, node, random, usedStores, group).Begin();
     }

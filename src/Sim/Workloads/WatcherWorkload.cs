@@ -6,22 +6,26 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Simulates clients that watch the replicated state, each reading at its own pace. A client must be notified if it
-/// misses anything, so all clients that are complete up to the same revision must have the same state.
+/// Simulates clients that watch the replicated state, each reading at its own pace and keeping its own copy of the
+/// state. The node must tell a client if it has missed changes, so all clients that have reached the same revision
+/// must have the same copy. The workload checks this by comparing hashes.
 /// </summary>
 internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkload(world, workload)
 {
     private const int MaxRevisions = 100_000;
 
-    /// <summary>By revision: the hash of the state of the first client that was complete up to that revision.</summary>
+    /// <summary>By revision: the hash of the state of the first client that reached that revision.</summary>
     private readonly Dictionary<ulong, ulong> _stateHashByRevision = [];
 
     protected override void BeginOn(SimNode node, RandomSource random) => new Client(this, node, random).Begin();
 
     private void CheckStateHash(SimNode node, ulong revision, ulong hash)
     {
+        // The first client to reach a revision sets the expected hash, unless the table is full.
         if (_stateHashByRevision.Count < MaxRevisions && _stateHashByRevision.TryAdd(revision, hash)) return;
         if (!_stateHashByRevision.TryGetValue(revision, out var expectedHash) || expectedHash == hash) return;
+
+        // Clients may disagree if the scenario has destroyed the replicated state.
         if (ReplicatedStateLostExemption.Excuses(World.Facts, OperatorsTestbed.Answered.Id)) return;
         var name = World.Configuration.NameOf(node.Id);
         World.ReportWrongAnswer($"a client on {name} knows something else of revision {revision} than others do");
@@ -50,9 +54,14 @@ internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkl
 
         private readonly ReadPace _pace = random.OneOf(ReadPace.Prompt, ReadPace.Slow, ReadPace.Rare, ReadPace.Never);
         private readonly SortedDictionary<string, EntryTold> _entries = new(StringComparer.Ordinal);
+
         // The parts of the current answer that have arrived so far.
         private readonly List<StateTold> _parts = [];
+
+        // A turn is one wake-up. After its last turn, the client is replaced by a new one.
         private long _turnsLeft = random.Between(100, 1000);
+
+        // The number of the current watch request. Answers to earlier requests are ignored.
         private ulong _call;
         private ulong _revision;
 
@@ -107,6 +116,7 @@ internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkl
             }
             else
             {
+                // The node has ended the watch, so start a new one.
                 Invariant.That(response.Status == ClientStatus.Lost);
                 StartWatch();
             }
@@ -117,6 +127,7 @@ internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkl
         /// </summary>
         private void ApplyAnswer()
         {
+            // A whole answer replaces the client's copy. Any other answer lists only the changes.
             if (_parts[0].IsWhole) _entries.Clear();
             foreach (var part in _parts)
             {
@@ -126,6 +137,8 @@ internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkl
 
             _revision = _parts[^1].Revision;
             _parts.Clear();
+
+            // Hash each entry's value, and the revisions at which it was changed and created.
             var hash = 0UL;
             foreach (var entry in _entries.Values)
                 hash = StableHash.Mix(StableHash.Of(entry.Value, StableHash.Mix(hash, entry.Changed)), entry.Created);

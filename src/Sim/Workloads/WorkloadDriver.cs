@@ -44,6 +44,7 @@ internal sealed class WorkloadDriver
         foreach (var workload in _workloads) workload.Begin();
     }
 
+    /// <summary>Notifies the workloads if the change concerns resources or machines.</summary>
     public void Check(Aspect changed)
     {
         if ((changed & (Aspect.Resources | Aspect.Machines)) == 0) return;

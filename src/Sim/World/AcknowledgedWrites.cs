@@ -4,7 +4,8 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Tracks the writes that a database has acknowledged to its clients, so that invariant S14 can detect their loss.
+/// Tracks the writes that a simulated database has acknowledged to its clients, so that invariant S14
+/// (<c>no-lost-write</c>) can detect their loss.
 /// </summary>
 /// <remarks>
 /// <para>
@@ -50,7 +51,8 @@ internal sealed class AcknowledgedWrites(World world, int resource)
     }
 
     /// <summary>
-    /// Returns the archived log for that time; null if there is none, or if it is of another major version.
+    /// Returns the log that a restore to that time must produce; null if no such target was recorded, or if the target
+    /// is from another major version.
     /// </summary>
     public SimWal? FindRestoreTarget(long time) =>
         _restoreTargets.TryGetValue(time, out var wal) && wal.Timeline.System == _acknowledgedLog?.Timeline.System
@@ -77,6 +79,7 @@ internal sealed class AcknowledgedWrites(World world, int resource)
         if (!isRestore && _acknowledgedLog is { } logBeforeUpgrade)
         {
             ReportPromotion(logBeforeUpgrade.End, _protectedEnd, source.CommonPrefixLength(logBeforeUpgrade));
+            // Remember what was acknowledged, in case an operator undoes the upgrade.
             _beforeUpgrades.Add((logBeforeUpgrade, _protectedEnd));
         }
 
@@ -91,7 +94,7 @@ internal sealed class AcknowledgedWrites(World world, int resource)
         if (_lastPrimary is not { } lastPrimary) return;
         if (wal.Timeline == lastPrimary.Wal.Timeline)
         {
-            // False while nothing has been acknowledged.
+            // The log is the current primary's. The comparison is false while _acknowledgedLog is null.
             var isAlreadyRecorded = wal.End <= _acknowledgedLog?.End;
             if (!isAlreadyRecorded) _acknowledgedLog = wal;
             _protectedEnd = Math.Max(_protectedEnd, protectedEnd);
@@ -152,6 +155,7 @@ internal sealed class AcknowledgedWrites(World world, int resource)
     /// </summary>
     private void ReportPromotion(long acknowledged, long protectedEnd, long retainedEnd)
     {
+        // The pattern fails only if there has been no primary yet.
         if (_lastPrimary is not var (node, _, isForced)) return;
         world.Truth.NewlyPromoted
             .Add(new DataPromotion(node, resource, acknowledged, protectedEnd, retainedEnd, isForced));

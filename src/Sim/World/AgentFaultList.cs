@@ -10,16 +10,19 @@ internal sealed class AgentFaultList
 
     // The faults whose agents are running and never end. Such a fault applies to every later call for its resource.
     private readonly List<AgentFault> _hangingFaults = [];
+
+    // The scenario steps (verbs) whose fault has hit at least one agent call.
     private readonly HashSet<object?> _triggeredCauses = new(ReferenceEqualityComparer.Instance);
 
+    /// <summary>Whether some agent hangs, or some fault has occurrences left (<c>Remaining</c>).</summary>
     public bool IsAnyBroken => _hangingFaults.Count > 0 || _faults.Exists(fault => fault.Remaining != 0);
 
-    /// <summary>The resources whose next monitor has a fault that no action has shown yet.</summary>
+    /// <summary>The resources whose next monitor will fail, because of a fault that has had no effect yet.</summary>
     public IEnumerable<int> ResourcesWithLatentFault => _faults
         .Where(fault => fault is { Action: AgentAction.Monitor, HasTakenEffect: false, Remaining: not 0 })
         .Select(fault => fault.Resource);
 
-    /// <summary>Whether an action has ever begun with the fault that this instance of a verb has set.</summary>
+    /// <summary>Whether an agent call has hit the fault set by the scenario step <paramref name="cause"/>.</summary>
     public bool WasTriggered(object cause) => _triggeredCauses.Contains(cause);
 
     public void Add(AgentFault fault) => _faults.Add(fault);
@@ -30,7 +33,7 @@ internal sealed class AgentFaultList
         _hangingFaults.Remove(fault);
     }
 
-    /// <summary>An operator fixes the cause of each failure of that resource.</summary>
+    /// <summary>Removes all faults of a resource, as if an operator had fixed their causes.</summary>
     public void Repair(int resource)
     {
         _faults.RemoveAll(fault => fault.Resource == resource);

@@ -31,6 +31,9 @@ internal sealed class Beliefs(World world)
     // The union of _pendingFencing over all nodes.
     private NodeSet _allPendingFencing;
 
+    // Whenever a belief changes, this class sets a flag in world.Truth.ChangedAspects, so that the checkers of that
+    // aspect run again.
+
     /// <summary>The views installed since the last check. In a cascade, one node may install several.</summary>
     public List<InstalledView> NewlyInstalled { get; } = [];
 
@@ -54,12 +57,12 @@ internal sealed class Beliefs(World world)
     public bool IsAttachedToPreviousView(NodeId remote) =>
         IsQuorate(remote) && !Array.Exists(_views, view => view?.Id == _attachedViews[remote.Index]);
 
-    /// <summary>Returns the last incarnation in which the node stopped everything and left cleanly, or 0.</summary>
+    /// <summary>Returns the node's last incarnation that left cleanly or detached, or 0 if there is none.</summary>
     public int GetDepartedIncarnation(NodeId node) => _departedIncarnations[node.Index];
 
     public void OnEventRaised(NodeId node, Event raised)
     {
-        // Probes, the coverage points for this type of event, is null if the testbed does not watch the type.
+        // Probes holds the coverage counters for this type of event. It is null if the testbed does not watch the type.
         if (world.Types.Get(raised).Probes is { } probes)
         {
             world.Truth.ChangedAspects |= Aspect.Raised;

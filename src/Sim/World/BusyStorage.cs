@@ -6,15 +6,19 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Finds a resource that keeps a storage resource busy. MODEL: storage is held open by any resource that is ordered
-/// after it and bound to its node, and its stop or demotion then fails as busy. An address or a process can be stopped
-/// while its dependents run, which only S17 detects.
+/// Simulates "device is busy" failures of storage resources. MODEL: a resource holds storage open if it is ordered
+/// after that storage and must run on the same node. A stop or demotion of the storage then fails. Other resources,
+/// such as an address, can be stopped while their dependents run; only invariant S17 (constraints-hold) detects that.
 /// </summary>
 internal static class BusyStorage
 {
     private static readonly string[] StorageAgents =
         ["Filesystem", "drbd", "LVM", "LVM-activate", "Raid1", "mdraid", "ZFS"];
 
+    /// <summary>
+    /// Returns a resource on the node that makes the call fail as busy. Returns null if there is none, or if the call
+    /// is no stop or demotion of a storage resource.
+    /// </summary>
     public static Resource? FindUser(World world, AgentCall call, NodeId node)
     {
         var cluster = world.Configuration;

@@ -30,8 +30,8 @@ internal sealed class CloneNotificationChecker(World world, int resource)
     public void OnNotified(NodeId node, string id, PeerNews notification)
     {
         _lastNotifications[(node, id)] = notification;
-        // Ignore a node that stops or demotes its own instance without the coordinator. It notifies only that instance,
-        // outside any planned transition, so this says nothing about the notifications that the coordinator must send.
+        // A node may stop or demote its own instance without the coordinator, and then notifies only that instance.
+        // Ignore such a notification, because it says nothing about those that the coordinator must send.
         var isLocalStop =
             notification is { IsBefore: true, Transition: null } && notification.Subjects == NodeSet.Of(node)
             && notification.Action is AgentAction.Stop or AgentAction.Demote;
@@ -66,8 +66,8 @@ internal sealed class CloneNotificationChecker(World world, int resource)
     {
         if (action == AgentAction.Start) _instances[node.Index] = new Instance();
         _instances[node.Index].PendingChangeView = GetViewId(node);
-        // These need no pre-notification of the peers, because a node also demotes and stops instances by itself when
-        // it has lost contact with the others.
+        // A stop or demotion needs no pre-notification of the peers, because a node that has lost contact with the
+        // others also does these by itself.
         if (action is AgentAction.Stop or AgentAction.Demote) return;
         foreach (var peer in FindPeersToNotify(node))
         {
@@ -98,7 +98,7 @@ internal sealed class CloneNotificationChecker(World world, int resource)
         }
     }
 
-    /// <summary>An instance ends with the power of its machine.</summary>
+    /// <summary>Records that an instance was lost with its machine, so that its peers must be notified.</summary>
     public void OnInstanceLost(NodeId node)
     {
         _instances[node.Index] = new Instance();

@@ -4,9 +4,9 @@ using Ocf.Resources;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Tracks when a move or ban with a lifetime may expire, for the checkers. A command is identified by its group and its
-/// end date (<c>until</c>). From <c>FeatureLevel.Countdowns</c> on, a countdown decides the expiry; at earlier protocol
-/// levels the end date does.
+/// Tracks when a move or ban with a lifetime may expire, for the checkers. A command is identified by its resource
+/// group (<c>Command.Resource</c>) and its end date (<c>until</c>). From <c>FeatureLevel.Countdowns</c> on, the
+/// coordinator counts the lifetime down on its own clock. At earlier protocol levels it waits for the end date.
 /// </summary>
 internal sealed class CommandLifetimeTracker(World world)
 {
@@ -29,9 +29,11 @@ internal sealed class CommandLifetimeTracker(World world)
         sent.Receiver.Schedule(delay: 0, NodeInput.Command, number: 0, new ClockComparisonWanted());
     }
 
-    public bool MayHaveExpired(int group, long until) => AttemptsFor(group, until)
-        .Any(
-            each => MayCountdownHaveEnded(each) || (each.ExpiresByDate && world.Nodes.Any(node => node.Date >= until)));
+    /// <summary>Whether the lifetime of any attempt to send this command may have ended.</summary>
+    public bool MayHaveExpired(int group, long until) => AttemptsFor(group, until).Any(attempt =>
+        MayCountdownHaveEnded(attempt) || (attempt.ExpiresByDate && HasAnyNodeReachedDate(until)));
+
+    private bool HasAnyNodeReachedDate(long date) => world.Nodes.Any(node => node.Date >= date);
 
     /// <summary>
     /// Whether the lifetime has certainly ended: no attempt is unanswered, there is a coordinator, and no node still

@@ -65,15 +65,17 @@ internal sealed class CommandRecorder(World world)
     /// </summary>
     public void Record(ClusterConfiguration current, ClusterConfiguration next)
     {
+        // The test oracle compares the predictions of dry runs with what happens. An edit cancels that comparison.
         world.Truth.DryRuns.OnDisturbed();
         History.OnFileChanged(AllNodes);
         foreach (var (oldGroup, newGroup) in current.Groups.Zip(next.Groups))
         {
-            var mayMove = next.Properties.StopAllResources
+            var isPlacementAffected = next.Properties.StopAllResources
                 || PlacementInfluences.GetFactors(current, oldGroup) != PlacementInfluences.GetFactors(next, newGroup)
                 || DifferInPlacement(oldGroup, newGroup) || DifferInRoles(oldGroup, newGroup);
-            var isEdited = mayMove || DifferInSettings(oldGroup, newGroup)
+            var isEdited = isPlacementAffected || DifferInSettings(oldGroup, newGroup)
                 || !ConstraintsOn(oldGroup, current).SequenceEqual(ConstraintsOn(newGroup, next));
+            // An edited group may stop on any node.
             if (isEdited) History.OnEdited(oldGroup.Index, AllNodes);
         }
     }
@@ -83,6 +85,7 @@ internal sealed class CommandRecorder(World world)
     /// <param name="until">The date at which a move or a ban ends; zero for none.</param>
     public void Record(OperatorAction action, NodeId node, int subject, long until = 0)
     {
+        // A command, like an edit, cancels the comparison of a dry run's prediction with what happens.
         world.Truth.DryRuns.OnDisturbed();
         var cluster = world.Configuration;
         var subjectKind = OperatorActionKind.Of(action).Subject;

@@ -28,8 +28,8 @@ internal sealed class CommittedAttributes(World world)
             && world.Truth.Prohibitions.AbandonedCommits.Contains(lastWrite.Commit);
 
     /// <summary>
-    /// Returns the ban that a placement rule imposes on the node because of its attributes, or null. The invariant S15
-    /// checks that no resource starts against such a ban.
+    /// Returns the ban that a placement rule imposes on the node because of its attributes, or null. Invariant S15
+    /// (no-forbidden-start) checks that no resource starts against such a ban.
     /// </summary>
     public Prohibition? FindBan(Rule rule, NodeId node)
     {
@@ -71,16 +71,17 @@ internal sealed class CommittedAttributes(World world)
     }
 
     /// <summary>
-    /// Reports a wrong answer, which breaks the invariant L3, if a node has wrongly confirmed a write. A node may
-    /// confirm a write without a commit if its local copy already has the value. That is wrong if the copy is outdated,
-    /// because an earlier view has committed another value. Each early return is a correct or exempt case.
+    /// Reports a wrong answer, which breaks invariant L3 (operators-answered), if a node has wrongly confirmed a write.
+    /// A node may confirm a write without a commit if its local copy already has the value. That is wrong if the copy
+    /// is outdated, because an earlier view has committed another value. Each early return is a correct or exempt case.
     /// </summary>
     private void OnConfirmed(NodeId node, SetAttribute write, long requestedAt)
     {
+        // A delayed write is confirmed before its commit by design. Without any commit, no copy can be outdated.
         if (write.Delay > TimeSpan.Zero || !_writes.TryGetValue(write.Name, out var lastWrite)) return;
         var isCommittedSinceRequest = lastWrite.Commit.Time >= requestedAt;
         if (isCommittedSinceRequest || GetCurrentValue(write.Name) == write.Value) return;
-        // A later write that the node accepted while this one waited may replace it (see the scenario
+        // The node may have replaced this write by a later one that it accepted while this one was waiting (scenario
         // a-write-that-a-later-one-replaces-is-confirmed-with-it).
         if (GetCurrentValue(write.Name) == _lastRequestedValues[(node, write.Name)]) return;
         if (world.Configuration.RemoteNodes.Contains(node)) return; // A remote node has no views.
@@ -88,6 +89,8 @@ internal sealed class CommittedAttributes(World world)
         // The comparison is false if the node has no view.
         var mayNotKnowCommit = world.Truth.Beliefs.ViewOf(node)?.Id.CompareTo(lastWrite.Commit.View) <= 0;
         if (mayNotKnowCommit) return;
+
+        // Two exemptions cover lost data: faults have destroyed the commit, or an operator's recovery has abandoned it.
         if (ReplicatedStateLostExemption.Excuses(world.Facts, OperatorsTestbed.Answered.Id)) return;
         if (SurvivorGivenUpExemption.Excuses(
             world.Facts, IsLastWriteAbandoned(write.Name), OperatorsTestbed.Answered.Id)) return;

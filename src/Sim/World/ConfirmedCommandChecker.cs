@@ -18,10 +18,10 @@ namespace Ocf.Sim;
 /// </remarks>
 internal sealed class ConfirmedCommandChecker(World world)
 {
-    // The confirmed commands, each with the view of its answer and the last commit before that.
+    // The confirmed commands. Each has the view in which it was answered, and the last commit before the answer.
     private readonly List<(OperatorCommand Command, ViewId View, Commit Commit)> _inForce = [];
 
-    // The unanswered commands that no command given so far can undo.
+    // The unanswered commands that no command sent so far can undo.
     private readonly List<SentCommand> _unopposed = [];
 
     // The commands that undo others, such as an enable. One may still take effect until it is answered "done" or
@@ -122,6 +122,7 @@ internal sealed class ConfirmedCommandChecker(World world)
             later.Node == earlier.Node,
         (OperatorAction.Enable, OperatorAction.Disable) or (OperatorAction.Unmove, OperatorAction.Ban) =>
             later.Resource == earlier.Resource,
+        // A later ban with a lifetime (Until is not zero) replaces a lasting ban, and then expires.
         (OperatorAction.Ban, OperatorAction.Ban) => later.Resource == earlier.Resource && later.Until != 0,
         _ => false,
     };

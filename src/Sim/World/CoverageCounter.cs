@@ -47,8 +47,11 @@ internal sealed class CoverageCounter(World world)
     public void OnFenceRequested(NodeId requester, NodeId target, int device)
     {
         Coverage.Count(FencingProbes.Asked);
+        // The requester is itself the target of an unfinished attempt by the node that it now wants to fence.
         var haveAskedForEachOther = _lastRequester[requester.Index] == target;
         if (haveAskedForEachOther) Coverage.Count(FencingProbes.ByTarget);
+
+        // If an earlier attempt on this target is unconfirmed, this one is a retry.
         if (_lastRequester[target.Index] is { } lastRequester && !world.Truth.Fencing.IsConfirmed(target))
         {
             Coverage.Count(FencingProbes.AskedAgain);
@@ -66,6 +69,7 @@ internal sealed class CoverageCounter(World world)
         else if (outcome == PowerOutcome.Unknown) Coverage.Count(FencingProbes.Unknown);
     }
 
+    /// <summary>Counts a device's answer to a query of the target's power state, which follows a fencing.</summary>
     public void OnPowerStateReported(NodeId target, PowerOutcome outcome)
     {
         if (outcome == PowerOutcome.On) Coverage.Count(FencingProbes.ShownOn);
@@ -89,6 +93,7 @@ internal sealed class CoverageCounter(World world)
     {
         if (isExpected) world.Truth.OnActionSucceeded(call, node);
         var timedOut = outcome == AgentOutcome.TimedOut;
+        // The null arms count nothing.
         Coverage.Count((call.Action, timedOut, isExpected) switch
         {
             (AgentAction.Notify, _, _) => AgentProbes.ToldOfPeers,

@@ -15,6 +15,8 @@ internal static class DivergenceAdviceReader
     public static NodeSet FindStoresToDrop(World world, SimNode node)
     {
         var findings = node.Stack?.Components.OfType<IFindingSource>().SelectMany(each => each.Findings) ?? [];
+
+        // Each of these findings says that a peer has another history than this node. Its subject is the peer's name.
         string[] names =
         [
             .. from finding in findings

@@ -7,15 +7,19 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Checks invariant L9: in a quiet cluster, a command does what its dry run predicted. The dry run is read from the
-/// coordinator between two events, so it does not affect the run. Any other disturbance before the verdict cancels the
-/// comparison.
+/// Checks invariant L9 (true-dry-run): in a quiet cluster, a command does what its dry run predicted. The dry run is
+/// read from the coordinator between two events, so it does not affect the run.
 /// </summary>
 /// <remarks>
-/// A comparison begins when a command is sent to a quiet cluster. If the command ends no daemon, its answer concludes
-/// the comparison. Otherwise the actual state is compared with the prediction after each change, until the result has
-/// stayed the same for <see cref="PersistenceTicks"/>. Stopping an instance that the dry run left untouched is a
-/// difference at once. A disturbance is a fault, a failure, an edit or another request.
+/// <list type="number">
+/// <item>A cluster is quiet if nothing has disturbed it recently. A disturbance is a fault, a failure, an edit or
+/// another request. When a command is sent to a quiet cluster, its dry run is stored as a "comparison".</item>
+/// <item>If the command ends no daemon, the actual state is compared with the prediction when the answer comes.</item>
+/// <item>Otherwise the state is compared after each change, until the result has stayed the same for
+/// <see cref="PersistenceTicks"/>.</item>
+/// <item>If an instance stops that the dry run left untouched, the comparison ends at once with a difference.</item>
+/// <item>A disturbance before the verdict cancels the comparison.</item>
+/// </list>
 /// </remarks>
 internal sealed class DryRunChecker(World world) : IChecker
 {
@@ -23,7 +27,8 @@ internal sealed class DryRunChecker(World world) : IChecker
     private static readonly long QuietPeriodTicks = TimeSpan.FromSeconds(3).Ticks;
 
     /// <summary>
-    /// How long a difference must persist to count, because no answer says when all effects of a leave are over.
+    /// How long a difference must persist to count. When a command makes a node leave, no answer says when all of its
+    /// effects are over.
     /// </summary>
     private static readonly long PersistenceTicks = TimeSpan.FromSeconds(45).Ticks;
 
@@ -39,8 +44,10 @@ internal sealed class DryRunChecker(World world) : IChecker
     // The first violation; null if there is none.
     private string? _violation;
 
+    /// <summary>The kinds of change after which this checker runs: all but the events that components raise.</summary>
     public Aspect Judges => Aspect.All & ~Aspect.Raised;
 
+    /// <summary>Whether a prediction has really been compared with the actual state in this run.</summary>
     public bool IsExercised { get; private set; }
 
     private long Now => world.Simulation.Now;
@@ -48,12 +55,10 @@ internal sealed class DryRunChecker(World world) : IChecker
     private SimNode? Coordinator =>
         world.Nodes.FirstOrDefault(node => FindPlanningManager(node) is { IsCoordinator: true });
 
-    /// <summary>
-    /// Whether the cluster is quiet enough for a comparison. The step that gives the command has already counted as one
-    /// disturbance, which is ignored.
-    /// </summary>
+    /// <summary>Whether the cluster is quiet enough to compare a command that is being sent with its dry run.</summary>
     public bool IsClusterQuiet()
     {
+        // Sending the command is itself a disturbance. If it is the only one at this instant, use the one before it.
         var isLastDisturbanceTheCommand = _lastDisturbanceAt == Now && _disturbancesAtLastInstant == 1;
         var quietSince = isLastDisturbanceTheCommand ? _previousDisturbanceAt : _lastDisturbanceAt;
         if (Now - quietSince < QuietPeriodTicks || Coordinator is not { } coordinator) return false;
@@ -85,26 +90,38 @@ internal sealed class DryRunChecker(World world) : IChecker
         // The first part of the answer carries the outcome and any objection.
         var answerParts = request.Answer(stack.Context.Configuration).Cast<Previewed>().ToArray();
 
-        // A move whose flag IsMove is false is forced, so the cluster will carry it out despite the objection.
-        if (command is { Action: OperatorAction.Move, IsMove: false })
-            answerParts[0] = answerParts[0] with { Objection = "" };
+        // Despite its name, IsMove is false for a forced move, which the cluster carries out over any objection.
+        var isForcedMove = command is { Action: OperatorAction.Move, IsMove: false };
+        if (isForcedMove) answerParts[0] = answerParts[0] with { Objection = "" };
         if (!isQuiet || answerParts[0].Outcome != OperatorOutcome.Done) return;
         var predicted = new PredictedState(world, answerParts);
         _comparison = new Comparison(sent, predicted, ComputeInputFingerprint(predicted)) { ChangedAt = Now };
     }
 
+    /// <summary>Compares the command's answer with the prediction.</summary>
     public void OnAnswered(SentCommand sent)
     {
         if (_comparison is not { } comparison || !ReferenceEquals(comparison.Sent, sent)) return;
+        if (sent.Outcome == OperatorOutcome.Unknown)
+        {
+            // Nobody knows whether the command was carried out, so there is nothing to compare.
+            _comparison = null;
+            return;
+        }
+
         var wasRefused = sent.Outcome == OperatorOutcome.Refused;
-        if (sent.Outcome == OperatorOutcome.Unknown) _comparison = null;
-        else if (wasRefused != comparison.Predicted.IsRefused)
+        if (wasRefused != comparison.Predicted.IsRefused)
+        {
             Conclude(comparison, comparison.Predicted.IsRefused ? "it is accepted" : "it is refused");
-        // EndingNodes are the nodes whose daemon the command is predicted to end. If there are any, Look decides later.
-        else if (comparison.Predicted.EndingNodes.IsEmpty)
-            Conclude(comparison, comparison.Predicted.DescribeDifference());
+            return;
+        }
+
+        // A command that ends a daemon has effects after its answer. The state is then compared after each change.
+        var endsNoDaemon = comparison.Predicted.EndingNodes.IsEmpty;
+        if (endsNoDaemon) Conclude(comparison, comparison.Predicted.DescribeDifference());
     }
 
+    /// <summary>Ends the comparison with a difference if the dry run did not predict this stop.</summary>
     public void OnStop(int resource, NodeId node)
     {
         ConcludeIfSettled();
@@ -125,7 +142,9 @@ internal sealed class DryRunChecker(World world) : IChecker
         _nodesWaitingForClients -= node;
         // During a comparison, the end of a daemon and a predicted restart are not disturbances: they may be effects of
         // the command.
-        if (_comparison is null || (isRunning && !_comparison.Predicted.RestartingNodes.Contains(node))) OnDisturbed();
+        var mayBeEffectOfCommand =
+            _comparison is not null && (!isRunning || _comparison.Predicted.RestartingNodes.Contains(node));
+        if (!mayBeEffectOfCommand) OnDisturbed();
     }
 
     /// <summary>Records a disturbance, which cancels a comparison that has not yet settled.</summary>
@@ -242,6 +261,7 @@ internal sealed class DryRunChecker(World world) : IChecker
         return $"{stack.Context.Configuration.Agreed.Number} {string.Join(' ', attributes)} {tickets}";
     }
 
+    /// <summary>Ends the comparison if its result has not changed for <see cref="PersistenceTicks"/>.</summary>
     private void ConcludeIfSettled()
     {
         if (_comparison is { Sent.IsFinished: true } comparison && Now - comparison.ChangedAt >= PersistenceTicks)
@@ -262,6 +282,7 @@ internal sealed class DryRunChecker(World world) : IChecker
         IsExercised = true;
         if (difference is null) return;
         _violation ??= Describe(comparison, difference);
+        // Mark a change, so that the checkers run again and the violation is reported.
         world.Truth.ChangedAspects |= Aspect.Operators;
     }
 

@@ -3,27 +3,36 @@ using Ocf.Resources;
 
 namespace Ocf.Sim;
 
-/// <summary>
-/// Tracks when each node was last affected by a fault. A fault of one machine or agent affects its node, and any other
-/// fault or command affects all nodes. A step is recorded before its effect, so everything at one instant is judged
-/// together.
-/// </summary>
+/// <summary>Tracks when each node of a simulated run was last affected by a fault or an operator's command.</summary>
+/// <remarks>
+/// The simulator announces a fault before it is known which nodes the fault hits:
+/// <list type="number">
+/// <item><see cref="OnFault"/> records the time. All faults at the same instant count as one, the latest fault.</item>
+/// <item>The effects follow at that instant, as <see cref="OnMachineChanged"/> or <see cref="OnLinksChanged"/>.</item>
+/// <item>
+/// If the fault has hit only particular machines or agents, it affects only their nodes. Otherwise it affects all.
+/// </item>
+/// </list>
+/// </remarks>
 internal sealed class FaultTimeTracker(int nodeCount)
 {
-    // By node: the last fault that affected it before the last instant with a fault.
+    // By node index: when the node was last affected, not counting the latest fault.
     private readonly long[] _earlierFaultAt = new long[nodeCount];
 
-    // For the last instant with a fault: the nodes that were hit, and whether the network was.
+    // What the latest fault has hit: particular nodes, the network, both or neither.
     private NodeSet _affectedNodes;
     private bool _isNetworkAffected;
 
-    // For each agent with a lasting fault: the boot of its node in which it first failed since the last other fault.
+    // For each agent that stays broken: its node's boot count at the agent's first failure. Any other fault clears it.
     private readonly Dictionary<(NodeId Node, int Resource), int> _bootOfFirstFailure = [];
+
+    // The time of the latest fault. Unlike LastFaultAt, it leaves out the repeated failures of a broken agent.
     private long _lastNewFaultAt;
 
     /// <summary>The time of the last fault, including a repeated failure of an agent for the same cause.</summary>
     public long LastFaultAt { get; private set; }
 
+    /// <summary>The time of the last fault that changed the state of a machine, such as a crash.</summary>
     public long LastMachineFaultAt { get; private set; }
 
     /// <summary>
@@ -43,11 +52,11 @@ internal sealed class FaultTimeTracker(int nodeCount)
     public void OnLinksChanged() => _isNetworkAffected = true;
 
     /// <summary>
-    /// Records an agent's failure. The cluster avoids a node only after several fencings, so until then each failure
-    /// counts as a new fault, even if its cause is a lasting one.
+    /// Records an agent's failure. An agent that stays broken may get its node fenced again and again, until the
+    /// cluster avoids that node. Until then each failure counts as a new fault. Later failures are only repetitions.
     /// </summary>
     /// <param name="lastingFault">
-    /// The resource, and the boots of its node so far; null unless a lasting fault is the cause.
+    /// The resource whose agent stays broken, and how often its node has booted so far; null for a one-time failure.
     /// </param>
     public void OnAgentFailed(NodeId node, long now, (int Resource, int Boots)? lastingFault = null)
     {
@@ -55,7 +64,9 @@ internal sealed class FaultTimeTracker(int nodeCount)
         if (lastingFault is var (resource, boots))
         {
             _bootOfFirstFailure.TryAdd((node, resource), boots);
-            if (boots - _bootOfFirstFailure[(node, resource)] >= FencingChanged.UnsteadyAfter) return;
+            var rebootsSinceFirstFailure = boots - _bootOfFirstFailure[(node, resource)];
+            var isNodeAvoided = rebootsSinceFirstFailure >= FencingChanged.UnsteadyAfter;
+            if (isNodeAvoided) return;
         }
 
         OnNewFault(now);
@@ -79,6 +90,8 @@ internal sealed class FaultTimeTracker(int nodeCount)
     {
         LastFaultAt = now;
         if (now == _lastNewFaultAt) return;
+
+        // A new instant begins. Save each node's time, and then forget what the previous fault has hit.
         for (var i = 0; i < _earlierFaultAt.Length; i++) _earlierFaultAt[i] = LastFaultTimeOf(new NodeId((byte)i));
         _lastNewFaultAt = now;
         _affectedNodes = NodeSet.Empty;

@@ -71,6 +71,7 @@ internal sealed class GroundTruth
     /// <summary>The parameters with which each resource actually runs.</summary>
     public RunningCopyTracker Copies { get; }
 
+    /// <summary>What each node believes, such as its view and whether it has quorum.</summary>
     public Beliefs Beliefs { get; }
 
     public FencingHistory Fencing { get; }
@@ -81,6 +82,7 @@ internal sealed class GroundTruth
 
     public DryRunChecker DryRuns { get; }
 
+    /// <summary>The operator's commands that forbid a start, such as a standby or a ban.</summary>
     public ProhibitionTracker Prohibitions { get; }
 
     public RecordedDemotionTracker Demotions { get; }
@@ -98,8 +100,7 @@ internal sealed class GroundTruth
     {
         get
         {
-            var quorums = _world.Exemptions.Quorums;
-            var copies = _world.Exemptions.ReplicaLag;
+            var replicaLag = _world.Exemptions.ReplicaLag;
             var cluster = _world.Configuration;
             if (quorums.WasFoundedAgain || quorums.HasLostWriteQuorum(cluster)) return true;
 
@@ -109,12 +110,15 @@ internal sealed class GroundTruth
                 && !_world.Files.Exists(file => file.Quorum.TwoNode))
                 return false;
 
-            // A commit is stored on a majority of the nodes, or on a single node that had quorum alone.
-            if (copies.Replaced.Overlaps(copies.HadQuorumAlone)) return true;
+            // A node that had quorum alone may have held the only copy of a commit.
+            var replacedDisks = replicaLag.Replaced;
+            if (replacedDisks.Overlaps(replicaLag.HadQuorumAlone)) return true;
 
             // A recovery gives up the disks of the lost nodes, so after one it is enough that half were replaced.
-            if (quorums.WasRecovered && copies.Replaced.Count * 2 >= cluster.MemberNodes.Count) return true;
-            return _world.Files.Exists(file => VoteMajority.IsHeldBy(copies.Replaced, file));
+            if (quorums.WasRecovered && replacedDisks.Count * 2 >= cluster.MemberNodes.Count) return true;
+
+            // Otherwise a commit is stored on a majority, as defined by some revision of the cluster file.
+            return _world.Files.Exists(file => VoteMajority.IsHeldBy(replacedDisks, file));
         }
     }
 
@@ -155,8 +159,12 @@ internal sealed class GroundTruth
     /// <summary>
     /// Counts the instances that run with old settings, from outside the cluster file or from inside it.
     /// </summary>
-    public int CountOutdated(int resource) => ((_outdatedInstances[resource] & _resources[resource].ActiveOn)
-        | Copies.OutdatedOn(_world.Configuration.Resources[resource])).Count;
+    public int CountOutdated(int resource)
+    {
+        var withOldExternalSettings = _outdatedInstances[resource] & _resources[resource].ActiveOn;
+        var withOldParameters = Copies.OutdatedOn(_world.Configuration.Resources[resource]);
+        return (withOldExternalSettings | withOldParameters).Count;
+    }
 
     /// <summary>
     /// Marks all running instances as outdated, because a setting outside the cluster file has changed.
@@ -190,8 +198,11 @@ internal sealed class GroundTruth
     /// Whether the node is or recently was frozen, so that it may tell its clients too late that they have lost what
     /// they hold.
     /// </summary>
-    public bool MayRevokeLate(NodeId node) =>
-        HolderExemptions.IsFrozenNode(_world.Configuration, _world.Simulation.Now - Machines[node.Index].ImpairedUntil);
+    public bool MayRevokeLate(NodeId node)
+    {
+        var ticksSinceImpaired = _world.Simulation.Now - Machines[node.Index].ImpairedUntil;
+        return HolderExemptions.IsFrozenNode(_world.Configuration, ticksSinceImpaired);
+    }
 
     public void OnPowerChanged(NodeId node, bool isOn, string reason)
     {
@@ -267,12 +278,13 @@ internal sealed class GroundTruth
         Machines[node.Index].DiskFaultyAt = _world.Simulation.Now;
     }
 
-    /// <inheritdoc cref="ITruth.ChangedResources"/>
+    /// <summary>The indexes of the resources that have changed since the checkers last ran.</summary>
     public List<int> ChangedResources { get; } = [];
 
     /// <summary>Records that an agent begins an action on the node.</summary>
     public void OnActionBegins(AgentCall call, NodeId node)
     {
+        // The settling exemption gives the cluster more time while an agent runs, so it must know of each call.
         if (CanBlockPlan(call))
             _world.Exemptions.Settling.OnActionBegins(node, call.Resource, _world.Simulation.Now, call.Timeout);
         else
@@ -296,7 +308,7 @@ internal sealed class GroundTruth
     private void RecordStateChangeBegins(AgentCall call, NodeId node, bool isStop)
     {
         MarkChanged(call.Resource);
-        // Only a clone with notifications can have an unannounced action.
+        // The action is unannounced if the clone wants notifications, and none preceded the action.
         var isUnannounced = _notificationCheckers[call.Resource]?.WasAnnounced(node, call) == false;
         NewlyBegunActions.Add(Prohibitions.RecordActionStart(node, call) with { IsUnannounced = isUnannounced });
         // BeginEnding records that the instance or its role is about to end. A live migration ends neither.
@@ -333,6 +345,9 @@ internal sealed class GroundTruth
         _resources[resource].Started(node, _world.Simulation.Now);
         _databases[resource]?.Refresh();
         Keeper(resource, node)?.Start();
+
+        // For the coverage report, count whether the resource restarted in place, was taken over from a node that did
+        // not stop it, or moved after a clean stop. A "probe" is a coverage counter here.
         if (previousOwner is not null)
         {
             var moveProbe = _resources[resource].TakeoverNow ? ManagerProbes.TakenOver : ManagerProbes.MovedInOrder;
@@ -399,6 +414,7 @@ internal sealed class GroundTruth
     /// <summary>Records that a monitor found the resource stopped on the node.</summary>
     public void OnSeenStopped(int resource, NodeId node)
     {
+        // "Released" means that the node is known not to run the resource, so that a start elsewhere is safe.
         _resources[resource].Released(node);
         OnSeenUnpromoted(resource, node);
     }

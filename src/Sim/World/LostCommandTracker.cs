@@ -15,10 +15,11 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class LostCommandTracker(World world)
 {
-    // By setting: the value of LossCount when the last command about that setting was sent.
+    // The value of LossCount when the last command about each setting was sent. A setting is identified by the kind of
+    // command, and by a number that stands for the node or group to which it applies.
     private readonly Dictionary<(OperatorAction Kind, int Subject), int> _lossCountAtLastCommand = [];
 
-    /// <summary>The recoveries, restores and new disks so far.</summary>
+    /// <summary>Counts the events so far that can lose committed data: recoveries, restores and new disks.</summary>
     private int LossCount =>
         world.Exemptions.Quorums.RecoveryCount + world.Nodes.Sum(node => node.Disk.ReplacementCount);
 
@@ -49,9 +50,17 @@ internal sealed class LostCommandTracker(World world)
     }
 
     /// <summary>Returns what operators have set for the group. A property is null if they have not set it.</summary>
-    private GroupOverride GetGroupSettings(int group, OperatorState state) =>
-        state.WordOn(ResourceAliases.FindCurrentGroupId(world.Files[^1], world.Configuration.Groups[group].Id));
+    private GroupOverride GetGroupSettings(int group, OperatorState state)
+    {
+        // The group may have been renamed, so find its id in the latest cluster file.
+        var currentId = ResourceAliases.FindCurrentGroupId(world.Files[^1], world.Configuration.Groups[group].Id);
+        return state.WordOn(currentId);
+    }
 
+    /// <summary>
+    /// Whether the last command about a setting may have been lost, and the state of a coordinator satisfies
+    /// <paramref name="hasDecision"/>. The node or the group is ignored if the action does not concern one.
+    /// </summary>
     private bool IsInForceAgain(OperatorAction action, NodeId node, int group, Func<OperatorState, bool> hasDecision)
     {
         var setting = OperatorIntent.GetSettingKey(action, node, group);

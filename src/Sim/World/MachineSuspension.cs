@@ -4,12 +4,17 @@ namespace Ocf.Sim;
 
 /// <summary>
 /// Simulates a suspended machine, or a virtual machine that its hypervisor has paused. Its daemon, agents and disk make
-/// no progress, and packets to it are lost. Its monotonic clock stops, as CLOCK_MONOTONIC does on Linux, so every
-/// timeout resumes where it was; the wall clock has advanced when it wakes. <para>The machine still holds its
-/// resources, including addresses, and resumes them on waking without knowing that time has passed. For the invariants
-/// they therefore stay active, and a node that wants them must first cut the machine's power. A power cut ends the
-/// sleep.</para>
+/// no progress, and packets to it are lost.
 /// </summary>
+/// <remarks>
+/// The monotonic clock stops, as CLOCK_MONOTONIC does on Linux, so every timeout resumes where it was. The wall clock
+/// has advanced when the machine wakes.
+/// <para>
+/// The machine still holds its resources, including addresses, and resumes them on waking without knowing that time has
+/// passed. For the invariants they therefore stay active, and a node that wants them must first cut the machine's
+/// power. A power cut ends the sleep.
+/// </para>
+/// </remarks>
 internal sealed class MachineSuspension(World world, SimNode node)
 {
     private readonly List<(long Time, ScheduledEvent Occurrence)> _heldEvents = [];
@@ -61,6 +66,7 @@ internal sealed class MachineSuspension(World world, SimNode node)
     /// <summary>Whether the event waits for the machine to wake. A packet does not: it arrives and is lost.</summary>
     private bool IsHeldDuringSleep(ScheduledEvent occurrence)
     {
+        // Part is the simulated object that handles the event.
         var part = occurrence.Part;
         if (part == node.Disk || part == node.Agents || part == node.Watchdog) return true;
         if ((part as SimKeeper)?.Node == node) return true;

@@ -3,24 +3,29 @@ using Ocf.Scenarios;
 
 namespace Ocf.Sim;
 
-/// <summary>The ground truth about one machine's faults, and since when it has had them.</summary>
+/// <summary>
+/// The simulator's record of one machine's real faults, and of when they began or ended. Checkers use it to judge what
+/// the cluster did about the machine. All times are simulation ticks.
+/// </summary>
 internal sealed class MachineTruth
 {
-    // The peers that the link faults make indistinguishable from this machine now, and until when others were so.
-    private readonly Dictionary<NodeId, long> _indistinguishableUntil = [];
+    // A peer is "indistinguishable" if its link to this machine is faulty, and it is unclear which end is to blame.
     private NodeSet _indistinguishablePeers;
 
+    // By peer: the last time at which that peer was known to be indistinguishable.
+    private readonly Dictionary<NodeId, long> _indistinguishableUntil = [];
+
     /// <summary>
-    /// When the machine lost its power, its daemon, its responsiveness or a connection, without having regained all of
-    /// them since; -1 if it is healthy. Failover time is measured from here, as users experience it
+    /// Since when the machine has been "troubled": it lacks its power, its daemon, its responsiveness or a connection.
+    /// -1 if it has them all. Failover time is measured from here, as users experience it
     /// (<see cref="Scenarios.FailoverWatch"/>).
     /// </summary>
     public long TroubledSince { get; set; } = -1;
 
-    /// <summary>When it last became healthy, or degraded.</summary>
+    /// <summary>When the machine last became troubled, or ceased to be.</summary>
     public long ChangedAt { get; set; }
 
-    /// <summary>Whether it has power and a daemon that nothing hampers, whatever its links.</summary>
+    /// <summary>Whether the machine has power and an unimpaired daemon, regardless of its network links.</summary>
     public bool IsDaemonHealthy { get; set; }
 
     /// <summary>When <see cref="IsDaemonHealthy"/> last changed.</summary>
@@ -32,7 +37,7 @@ internal sealed class MachineTruth
     /// </summary>
     public long? ImpairedUntil { get; private set; }
 
-    /// <summary>When it last had worse links than others; -1 for never.</summary>
+    /// <summary>The last time at which <see cref="HasGoodLinks"/> was false; -1 for never.</summary>
     public long LinksFaultyAt { get; set; } = -1;
 
     /// <summary>
@@ -56,35 +61,51 @@ internal sealed class MachineTruth
     /// <summary>The last incarnation in which a stop failed here, or 0.</summary>
     public int IncarnationOfLastFailedStop { get; set; }
 
-    /// <inheritdoc cref="IExactTruth.LookedAlikeAt"/>
+    /// <summary>Returns the last time at which the peer was indistinguishable; null if it never was.</summary>
     public long? LookedAlikeAt(NodeId peer, long now)
     {
         if (_indistinguishablePeers.Contains(peer)) return now;
         return _indistinguishableUntil.TryGetValue(peer, out var until) ? until : null;
     }
 
+    /// <summary>Updates this record from the simulated world, after a fault has begun or ended.</summary>
     public void RefreshHealth(World world, NodeId node)
     {
         var now = world.Simulation.Now;
-        if (IsDaemonHealthy != world.Nodes[node.Index].IsHealthy)
+        RefreshDaemonHealth(world, node, now);
+        RefreshLinkHealth(world, node, now);
+        RefreshTroubledSince(world, node, now);
+    }
+
+    private void RefreshDaemonHealth(World world, NodeId node, long now)
+    {
+        var machine = world.Nodes[node.Index];
+        if (IsDaemonHealthy != machine.IsHealthy)
         {
-            IsDaemonHealthy = !IsDaemonHealthy;
+            IsDaemonHealthy = machine.IsHealthy;
             DaemonHealthChangedAt = now;
         }
 
-        if (!world.Nodes[node.Index].IsRunning) ImpairedUntil = null;
+        if (!machine.IsRunning) ImpairedUntil = null;
         else if (!IsDaemonHealthy) ImpairedUntil = long.MaxValue;
-        else if (ImpairedUntil > now) ImpairedUntil = now;
+        else if (ImpairedUntil > now) ImpairedUntil = now; // The impairment has just ended.
+    }
 
-        var hasGoodLinks = world.Network.HasGoodLinks(node);
-        if (!hasGoodLinks || !HasGoodLinks) LinksFaultyAt = now;
-        HasGoodLinks = hasGoodLinks;
+    private void RefreshLinkHealth(World world, NodeId node, long now)
+    {
+        var hadGoodLinks = HasGoodLinks;
+        HasGoodLinks = world.Network.HasGoodLinks(node);
+        if (!hadGoodLinks || !HasGoodLinks) LinksFaultyAt = now;
         if (world.Network.HasBadLink(node)) LinksHealthySince = null;
         else LinksHealthySince ??= now;
 
+        // The peers of the old set were indistinguishable up to now. Note that before replacing the set.
         foreach (var peer in _indistinguishablePeers) _indistinguishableUntil[peer] = now;
-        _indistinguishablePeers = hasGoodLinks ? world.Network.FindIndistinguishablePeers(node) : NodeSet.Empty;
+        _indistinguishablePeers = HasGoodLinks ? world.Network.FindIndistinguishablePeers(node) : NodeSet.Empty;
+    }
 
+    private void RefreshTroubledSince(World world, NodeId node, long now)
+    {
         var isUntroubled = world.IsUntroubled(node);
         var wasUntroubled = TroubledSince < 0;
         if (isUntroubled == wasUntroubled) return;

@@ -14,8 +14,8 @@ internal sealed class MembershipWatcher(World world, NodeId id) : IClient
     private MembershipTold? _lastNotification;
 
     /// <summary>
-    /// Connects to a daemon that has just started. It does so within the same event, to keep the number of event orders
-    /// small.
+    /// Connects to a daemon that has just started. It connects within the simulator's event for that start, because a
+    /// separate event would add to the number of possible event orders.
     /// </summary>
     public void Connect(NodeHost host, SimClients clients) =>
         host.OnCommand(new WatchMembership { Call = clients.Connect(this) });

@@ -5,10 +5,15 @@ namespace Ocf.Sim;
 
 /// <summary>
 /// Queues the inputs that a daemon cannot handle at once. A frozen daemon receives them in order when it resumes.
-/// <para><b>Slow processor.</b> Each input takes a random time, and is handled at the end of that time, so the daemon
-/// reads the clock, sends, writes and sets its timers that much later. Inputs that arrive meanwhile are queued. Agents
-/// are separate processes, and are not slowed.</para> <para>Like the kernel's socket buffer, the queue holds a limited
-/// number of packets and drops the rest. Local inputs are never dropped.</para>
+/// <para>
+/// The inbox also simulates a slow processor. Each input takes a random time, and is handled at the end of that time.
+/// So the daemon reads the clock, sends, writes and sets its timers that much later. Inputs that arrive meanwhile are
+/// queued. Agents are separate processes, and are not slowed.
+/// </para>
+/// <para>
+/// Like the kernel's socket buffer, the queue holds a limited number of packets and drops the rest. Local inputs are
+/// never dropped.
+/// </para>
 /// </summary>
 internal sealed class NodeInbox(World world, SimNode node)
 {
@@ -24,7 +29,7 @@ internal sealed class NodeInbox(World world, SimNode node)
     private RandomSource? _random;
     private SpanDistribution? _processingTime;
 
-    /// <summary>How long each input takes; null where that is no time at all.</summary>
+    /// <summary>How long each input takes to process; null if the processor is not slowed.</summary>
     public SpanDistribution? ProcessingTime
     {
         get => _processingTime;
@@ -39,7 +44,8 @@ internal sealed class NodeInbox(World world, SimNode node)
     public bool CanHandleImmediately { get; private set; } = true;
 
     /// <summary>
-    /// Updates the inbox after the daemon has frozen or resumed. On resuming, it receives the queued inputs in order.
+    /// Updates the inbox after the daemon has frozen or resumed, or its processing time has changed. A daemon that
+    /// resumes receives the queued inputs in order.
     /// </summary>
     public void Refresh()
     {
@@ -52,6 +58,7 @@ internal sealed class NodeInbox(World world, SimNode node)
         _hasFinishedWhileFrozen = false;
     }
 
+    /// <summary>Accepts an input that cannot be handled at once, or the signal <c>ProcessingDone</c>.</summary>
     public void Add(in ScheduledEvent occurrence)
     {
         if (occurrence.Code == NodeInput.ProcessingDone && node.IsFrozen) _hasFinishedWhileFrozen = true;
@@ -70,7 +77,8 @@ internal sealed class NodeInbox(World world, SimNode node)
 
     private void Enqueue(in ScheduledEvent occurrence)
     {
-        if (occurrence.Code != NodeInput.Message || _waiting.Count < SocketBufferPackets) _waiting.Enqueue(occurrence);
+        var isPacket = occurrence.Code == NodeInput.Message;
+        if (!isPacket || _waiting.Count < SocketBufferPackets) _waiting.Enqueue(occurrence);
     }
 
     private void StartProcessing(in ScheduledEvent occurrence)

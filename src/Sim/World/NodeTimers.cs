@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Sim;
 
 /// <summary>
-/// The timers of one node, which fire by the node's own clock. They wait while that clock is frozen, and are
-/// rescheduled when its rate changes. The occurrence's digest holds the due time on the node's clock.
+/// The timers of one simulated node, which fire by the node's own clock. They wait while that clock is frozen, and are
+/// rescheduled when its rate changes.
 /// </summary>
 internal sealed class NodeTimers(Simulation simulation, IWorldPart node, NodeClock clock)
 {
@@ -12,8 +12,10 @@ internal sealed class NodeTimers(Simulation simulation, IWorldPart node, NodeClo
 
     public void Schedule(in ScheduledEvent timer)
     {
+        // A timer event stores its due time, as read on the node's clock, in the field Digest.
+        var dueOnNodeClock = (long)timer.Digest;
         if (clock.IsFrozen) _frozenTimers.Add(timer);
-        else simulation.ScheduleAt(Math.Max(simulation.Now, clock.ToVirtualTime((long)timer.Digest)), timer);
+        else simulation.ScheduleAt(Math.Max(simulation.Now, clock.ToVirtualTime(dueOnNodeClock)), timer);
     }
 
     public void Freeze()
@@ -25,6 +27,7 @@ internal sealed class NodeTimers(Simulation simulation, IWorldPart node, NodeClo
     public void Thaw()
     {
         clock.Thaw(simulation.Now);
+        // Freezes nest: the clock runs again only when it has been thawed as often as it was frozen.
         if (clock.IsFrozen) return;
         foreach (var timer in _frozenTimers) Schedule(timer);
         _frozenTimers.Clear();

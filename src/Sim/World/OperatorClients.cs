@@ -57,13 +57,14 @@ internal sealed class OperatorClients(World world) : IWorldPart
     public SentCommand SendCommand(SimNode receiver, OperatorCommand requested)
     {
         var (action, node, subject) = requested;
-        // Only in a quiet cluster can the command's effect be compared with its dry run.
+        // The cluster is quiet if it is at rest and no other command can still be answered. Only then can the command's
+        // effect be compared with its dry run.
         var isQuiet = _pendingCommands.Values.All(each => each.IsLost) && world.Truth.DryRuns.IsClusterQuiet();
         var file = receiver.Program.File;
 
-        // Commands name their subject by id. Translate the index to the id in the receiver's file, where the group may
-        // have been renamed. If that file has put a single resource into a new group, a disable or an enable still
-        // names the resource, and other commands name the group.
+        // Commands name their subject by id. Translate the scenario's index to the id in the receiver's file, where the
+        // resource or group may have been renamed. That file may also have wrapped a single resource in a new group. A
+        // disable or an enable then still names the resource, and other commands name the new group.
         var id = OperatorActionKind.Of(action).Subject switch
         {
             OperatorSubject.Node => null,
@@ -73,8 +74,8 @@ internal sealed class OperatorClients(World world) : IWorldPart
             _ => ResourceAliases.FindCurrentGroupId(file, world.Configuration.Groups[subject].Id),
         };
 
-        // The flag IsMove makes the cluster refuse a move unless the group then runs as intended. Keep it only in a
-        // quiet cluster. A leave is always forced, as if the node's service manager had stopped the daemon.
+        // The flag IsMove makes the cluster refuse a move unless the group then runs as intended. Keep that flag only
+        // in a quiet cluster. A leave is always forced, as if the node's service manager had stopped the daemon.
         var command = requested with
         {
             Subject = id,
@@ -96,6 +97,7 @@ internal sealed class OperatorClients(World world) : IWorldPart
 
     public void OnAnswered(NodeId node, OperatorAnswer answer)
     {
+        // An answer to a command that is not pending on this node counts as a duplicate.
         if (!_pendingCommands.Remove(answer.Command, out var sent) || sent.Receiver.Id != node)
         {
             RecordViolation(node, answer.Command, "answers a second time to the command");

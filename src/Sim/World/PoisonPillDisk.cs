@@ -37,8 +37,8 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
     public NodeSet Readers { get; private set; }
 
     /// <summary>
-    /// Returns the last incarnation of the call's target that has registered, on the disk that the requester sees under
-    /// the fault. A null fault means the shared disk.
+    /// Returns the incarnation that is registered in the slot of the call's target. It looks at the shared disk, unless
+    /// <paramref name="faultKind"/> is <c>Unshared</c>: then it looks at the requester's own disk.
     /// </summary>
     public ulong GetRegisteredReader(FenceSession session, DeviceFaultKind? faultKind) =>
         GetOrAddSlot(session, faultKind).RegisteredIncarnation;
@@ -53,12 +53,8 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
 
     /// <summary>
     /// Serves a read of a node's slot (<c>PowerAction.ReadSentence</c>) or a write of a pill
-    /// (<c>PowerAction.Condemn</c>).
-    /// <para>
-    /// The disk uses the calls and replies of power switches. The outcome <c>On</c> means a successful read, and
-    /// <c>Off</c> a successful write. <c>Life</c> is an incarnation number, or zero for none. In a read it is the
-    /// incarnation to register as the slot's reader. In the reply it is the incarnation that the pill names.
-    /// </para>
+    /// (<c>PowerAction.Condemn</c>), and schedules the reply. The disk uses the same call and reply types as a power
+    /// switch: the outcome <c>On</c> means a successful read, and <c>Off</c> a successful write.
     /// </summary>
     public void HandleRequest(FenceSession session, DeviceFault? fault)
     {
@@ -79,23 +75,13 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
         var reply = new PowerReply(call.Id, PowerOutcome.On, Reason: "");
         if (call.Action == PowerAction.ReadSentence)
         {
-            Readers += session.Requester.Id;
             if (slot.FirstReader?.Boot != session.Requester.BootCount)
                 slot.FirstReader = (session.Requester.BootCount, session.Requester.Incarnation);
-            var wantsToRegister = call.Life > 0;
-            if (wantsToRegister && faultKind is not (DeviceFaultKind.Error or DeviceFaultKind.Hang))
-                slot.RegisteredIncarnation = call.Life;
+            RegisterReader(session, slot, faultKind);
 
-            // A restarted daemon first reads without registering, to check that this is the disk which its last
-            // incarnation used. Without a fault, that first read does not mean that the node has failed to register.
-            if (wantsToRegister || faultKind is not null)
-            {
-                var isRegistered = GetRegisteredReader(session, faultKind: null) == session.Requester.Incarnation;
-                UnregisteredNodes = isRegistered ? UnregisteredNodes - call.Target : UnregisteredNodes + call.Target;
-            }
-
-            reply = reply with { Life = faultKind == DeviceFaultKind.Lie ? 0 : slot.PillIncarnation,
-                Reader = slot.RegisteredIncarnation };
+            // In a reply, Life is the incarnation that the pill names, or zero if there is no pill.
+            var visiblePill = faultKind == DeviceFaultKind.Lie ? 0 : slot.PillIncarnation;
+            reply = reply with { Life = visiblePill, Reader = slot.RegisteredIncarnation };
         }
         else
         {
@@ -103,6 +89,7 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
             reply = reply with { Outcome = PowerOutcome.Off, Reader = slot.RegisteredIncarnation };
         }
 
+        // The pill lands when the latency has passed; see HandleEvent.
         var writesPill =
             call.Action == PowerAction.Condemn && faultKind is not (DeviceFaultKind.Lie or DeviceFaultKind.Hang);
         if (faultKind == DeviceFaultKind.Error)
@@ -121,11 +108,35 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
             session.Requester, NodeInput.Reply, session.Incarnation, session.Component, reply, (ulong)reply.Outcome));
     }
 
+    /// <summary>
+    /// Handles the side effects of a read: registers the incarnation that the call names as the slot's reader, and
+    /// updates <see cref="Readers"/> and <see cref="UnregisteredNodes"/>.
+    /// </summary>
+    private void RegisterReader(FenceSession session, Slot slot, DeviceFaultKind? faultKind)
+    {
+        var call = session.Call;
+        Readers += session.Requester.Id;
+
+        // In a read, Life is the incarnation to register, or zero for none.
+        var wantsToRegister = call.Life > 0;
+        if (wantsToRegister && faultKind is not (DeviceFaultKind.Error or DeviceFaultKind.Hang))
+            slot.RegisteredIncarnation = call.Life;
+
+        // A restarted daemon first reads without registering, to check that this is the disk which its last
+        // incarnation used. Without a fault, that first read does not mean that the node has failed to register.
+        if (!wantsToRegister && faultKind is null) return;
+
+        // Look at the shared disk, even if the fault shows the node another one.
+        var isRegistered = GetRegisteredReader(session, faultKind: null) == session.Requester.Incarnation;
+        UnregisteredNodes = isRegistered ? UnregisteredNodes - call.Target : UnregisteredNodes + call.Target;
+    }
+
     /// <summary>Completes the write of a pill.</summary>
     public void HandleEvent(in ScheduledEvent occurrence)
     {
         if (occurrence.Content is not (PowerCall call, Slot slot)) return;
-        // Life is zero if the requester has never seen the target. The pill then names the registered incarnation.
+        // In a write, Life is the incarnation that is to reset itself. It is zero if the requester has never seen the
+        // target, and the pill then names the registered incarnation.
         var condemnedIncarnation = call.Life > 0 ? call.Life : slot.RegisteredIncarnation;
         slot.PillIncarnation = Math.Max(slot.PillIncarnation, condemnedIncarnation);
         var id = world.Configuration.Fencing[device].Id;

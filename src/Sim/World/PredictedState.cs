@@ -5,7 +5,8 @@ using Ocf.Resources;
 namespace Ocf.Sim;
 
 /// <summary>
-/// The state that a dry run predicts: the actual state before the command, with the dry run's steps applied.
+/// The state that a dry run predicts: the actual state before the command, with the dry run's steps applied. The
+/// simulator compares it with the actual state after the command, to check that the dry run was right.
 /// </summary>
 internal sealed class PredictedState
 {
@@ -44,7 +45,8 @@ internal sealed class PredictedState
         {
             if (world.Configuration.FindNode(step.Node) is not { } node) continue;
 
-            // The action of a delayed step has the prefix PreviewStep.Later.
+            // A delayed step has the prefix PreviewStep.Later on its action. This state skips such steps, and a second
+            // state, built once, applies all the steps.
             var isDelayed = step.Action.StartsWith(PreviewStep.Later, StringComparison.Ordinal);
             if (!isDelayed) ApplyStep(step, node);
             else if (includesDelayedSteps)
@@ -63,14 +65,18 @@ internal sealed class PredictedState
 
     private NodeSet RunningDaemons => _world.Configuration.AllNodes.Where(node => _world.Nodes[node.Index].IsRunning);
 
+    /// <summary>Whether the resource is predicted to keep running on the node, without any stop.</summary>
     public bool IsUntouched(int resource, NodeId node) => (_delayedState ?? this)._untouched[resource].Contains(node);
 
     /// <summary>
     /// Describes how the actual state differs from the prediction. Returns null if it matches the state either before
     /// or after the delayed steps.
     /// </summary>
-    public string? DescribeDifference() =>
-        _delayedState is { } delayed && delayed.DescribeDifference() is null ? null : DescribeDifferenceFromThisState();
+    public string? DescribeDifference()
+    {
+        var matchesDelayedState = _delayedState is { } delayed && delayed.DescribeDifference() is null;
+        return matchesDelayedState ? null : DescribeDifferenceFromThisState();
+    }
 
     private string? DescribeDifferenceFromThisState()
     {

@@ -25,7 +25,8 @@ internal sealed class ProhibitionTracker(World world)
     // By ticket: the commit that withdrew it, or null if it is granted.
     private readonly Dictionary<string, Commit?> _ticketRevocations = [];
 
-    // By group and banned node; a disable has no node. Until is zero without a lifetime.
+    // The bans and disables in force, by group and banned node. A disable has no node. Until is the end date of a
+    // ban's lifetime, or zero if it has none.
     private readonly Dictionary<(string Group, NodeId? Node), (Commit Commit, long Until)> _decisions = [];
 
     // The newest request that each node has received to activate or deactivate a resource.
@@ -36,9 +37,11 @@ internal sealed class ProhibitionTracker(World world)
 
     // The bans on promoting a group on some nodes, each with the attribute that stores it.
     private readonly List<(AttributeName Name, ResourceGroup Group, NodeSet Nodes, Commit Commit)> _promotionBans = [];
+
+    // The terms of all log entries that have been applied so far.
     private readonly HashSet<ulong> _seenTerms = [];
 
-    // The changes of the log entry that a node is applying, until the node raises that entry's position.
+    // The changes of the log entry that a node is applying. They wait here for the event with that entry's position.
     private IReadOnlyList<ClusterEntry> _pendingEntries = [];
 
     // The nodes that are in standby or locked according to the log.
@@ -47,7 +50,7 @@ internal sealed class ProhibitionTracker(World world)
     // The term of the last commit if its node was alone in its view, and otherwise null.
     private ulong? _singleNodeTerm;
 
-    /// <summary>Whether a ticket, ban or disable has forbidden anything so far.</summary>
+    /// <summary>Whether the configuration has tickets, or a ban or disable has been committed in this run.</summary>
     public bool HasAnyProhibition { get => field || world.Configuration.Tickets.Count > 0; private set; }
 
     public CommittedAttributes Attributes { get; } = new(world);
@@ -85,6 +88,8 @@ internal sealed class ProhibitionTracker(World world)
         if (raised is ClusterEntriesChanged { IsWhole: false } changed
             && !world.Configuration.RemoteNodes.Contains(node))
             _pendingEntries = changed.Entries;
+
+        // Commits are recorded at the event that gives the position.
         if (raised is not StateApplied { At: var logPosition }) return;
         var isNewTerm = _seenTerms.Add(logPosition.Term);
         var isFirstEntryOfView = isNewTerm && logPosition.Term == world.Truth.Beliefs.ViewOf(node)?.Id.Packed;
@@ -171,6 +176,8 @@ internal sealed class ProhibitionTracker(World world)
         var cluster = world.Configuration;
         var commands = world.Operators.ConfirmedCommands;
         var id = cluster.Resources[call.Resource].Id;
+
+        // Tickets that are not granted.
         var group = cluster.Groups[cluster.FindGroupWith(id)];
         foreach (var ticket in cluster.Tickets)
         {
@@ -186,9 +193,13 @@ internal sealed class ProhibitionTracker(World world)
             if (isKnownToCoordinator && coversAction && revocation is { } revoked)
                 yield return CreateProhibition($"the ticket {ticket.Ticket} is not granted", isTicket: true, revoked);
         }
+
+        // A disable of the group.
         if (_decisions.TryGetValue((group.Id, null), out var disable)
             && !commands.IsUndoPending(OperatorAction.Enable, group.Index))
             yield return CreateProhibition($"{group.Id} is disabled", isTicket: false, disable.Commit);
+
+        // An operator's ban from the target node, unless its lifetime may have ended.
         var isBanned = _decisions.TryGetValue((group.Id, targetNode), out var ban)
             && (ban.Until == 0 || !world.Truth.Lifetimes.MayHaveExpired(group.Index, ban.Until));
         if (isBanned && !commands.IsUndoPending(OperatorAction.Unmove, group.Index))
@@ -196,9 +207,14 @@ internal sealed class ProhibitionTracker(World world)
             {
                 MayBeReplaced = commands.MayEndBan(group.Index, targetNode),
             };
+
+        // Bans on promotion.
         foreach (var (_, bannedGroup, nodes, commit) in _promotionBans)
             if (call.Action == AgentAction.Promote && bannedGroup.Id == group.Id && nodes.Contains(targetNode))
                 yield return CreateProhibition("its promotion is banned there", isTicket: false, commit);
+
+        // Location rules in the coordinator's configuration that ban the node by its committed attributes. A rule
+        // without a role (Unknown) applies to starts.
         foreach (var location in request.Configuration?.Locations ?? [])
         {
             foreach (var rule in location.Rules)
@@ -213,6 +229,7 @@ internal sealed class ProhibitionTracker(World world)
     private Prohibition CreateProhibition(string reason, bool isTicket, Commit commit) =>
         new(reason, isTicket, commit.View, commit.Time) { IsDiscardedByOperator = AbandonedCommits.Contains(commit) };
 
+    /// <summary>Records the prohibitions and attributes that one committed change sets or lifts.</summary>
     private void ApplyEntry(ClusterEntry entry, Commit commit)
     {
         if (AttributeName.Of(entry.Key) is { } attribute) Attributes.RecordWrite(attribute, entry.Value, commit);
@@ -248,6 +265,7 @@ internal sealed class ProhibitionTracker(World world)
         return value is null ? OperatorState.Initial : OperatorState.Decode(ref reader);
     }
 
+    /// <summary>Records the disable and the bans from the log entry with the operators' decisions on a group.</summary>
     private void ApplyDecisions(string group, string? value, Commit commit)
     {
         var state = Decode(value);

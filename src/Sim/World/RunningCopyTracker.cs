@@ -19,6 +19,7 @@ internal sealed class RunningCopyTracker(GroundTruth truth, ClusterConfiguration
 {
     private readonly Dictionary<(int Resource, NodeId Node), List<Resource>> _copies = [];
 
+    /// <summary>Whether an agent would treat the two definitions as one copy, by the model above.</summary>
     public static bool AreSameCopy(Resource first, Resource second) =>
         ResourceAliases.GetOriginalAgent(first) == ResourceAliases.GetOriginalAgent(second)
         && (first.Id == second.Id || first.Parameters.Count > 0)
@@ -35,10 +36,20 @@ internal sealed class RunningCopyTracker(GroundTruth truth, ClusterConfiguration
     public NodeSet OutdatedOn(Resource configured) => truth.Resource(configured.Index).ActiveOn
         .Where(node => !CopiesOn(configured, node).TrueForAll(each => HaveEqualSettings(each, configured)));
 
-    /// <summary>Whether the node runs a copy of a resource that this file lacks.</summary>
-    public bool RunsDeletedResource(ClusterConfiguration file, NodeId node) => _copies.Any(each => each.Key.Node == node
-        && truth.IsPresent(each.Key.Resource, node) && each.Value.Count > 0
-        && file.FindResource(ResourceAliases.FindCurrentId(file, cluster.Resources[each.Key.Resource].Id)) < 0);
+    /// <summary>Whether the node runs a copy of a resource that the given cluster file lacks.</summary>
+    public bool RunsDeletedResource(ClusterConfiguration file, NodeId node)
+    {
+        foreach (var (key, copies) in _copies)
+        {
+            var runsOnNode = key.Node == node && truth.IsPresent(key.Resource, node) && copies.Count > 0;
+            if (!runsOnNode) continue;
+            // The resource may have been renamed in that file.
+            var idInFile = ResourceAliases.FindCurrentId(file, cluster.Resources[key.Resource].Id);
+            if (file.FindResource(idInFile) < 0) return true;
+        }
+
+        return false;
+    }
 
     public void Start(Resource resource, NodeId node)
     {
@@ -59,6 +70,10 @@ internal sealed class RunningCopyTracker(GroundTruth truth, ClusterConfiguration
         if (CopiesOn(resource, node).Count == 0) truth.OnStopped(resource.Index, node);
     }
 
+    /// <summary>
+    /// Adds the source's copies to the target, for a live migration. The caller then marks the resource as stopped on
+    /// the source, which ends the copies there.
+    /// </summary>
     public void Move(Resource resource, NodeId source, NodeId target) =>
         CopiesOn(resource, target).AddRange(CopiesOn(resource, source));
 

@@ -7,15 +7,19 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Connects the cluster of another site to the ticket arbiters. That cluster lives in a simulated world of its own,
-/// whereas the arbiters belong to the first world, which holds the scenario's own cluster. The connection suffers from
-/// the other cluster's witness faults, and from those faults of the first world that are not limited to certain nodes.
+/// Connects the cluster of another site to the ticket arbiters. Each site has its own simulated world. The "first
+/// world" holds the scenario's own cluster, and also the arbiters, which all sites share.
 /// </summary>
+/// <remarks>
+/// Two sets of faults affect the connection: the witness faults in the other cluster's world, and the witness faults in
+/// the first world that are not limited to certain nodes.
+/// </remarks>
 internal sealed class SharedArbiterConnection(World firstWorld, IOtherCluster otherCluster)
 {
     // The last answer that each arbiter has given to this site about each ticket.
     private readonly Dictionary<(string Ticket, string Host), TicketAnswer> _lastAnswers = [];
 
+    /// <summary>Carries a request from a node of the other cluster to an arbiter, and carries the reply back.</summary>
     public void CallArbiter(ArbiterCall call, WitnessExchange exchange)
     {
         var host = call.Arbiter.Host;
@@ -45,14 +49,19 @@ internal sealed class SharedArbiterConnection(World firstWorld, IOtherCluster ot
         }
     }
 
-    /// <summary>The ticket's term that an arbiter has stored; null while the arbiter has a fault.</summary>
+    /// <summary>
+    /// Returns the ticket's term (its current grant or revocation) that an arbiter has stored; null while the arbiter
+    /// has a fault.
+    /// </summary>
     public TicketTerm? TermOf(string host, string ticket) =>
         Enum.GetValues<WitnessFaultKind>().Any(kind => firstWorld.Witnesses.HasFault(kind, host))
             ? null
             : firstWorld.Witnesses.GetArbiter(host).TermOf(ticket);
 
-    /// <inheritdoc cref="IRivalSite.AwaitedSite"/>
-    /// <remarks>That is the first holder that an arbiter has named from a term before its current term.</remarks>
+    /// <summary>
+    /// Returns the site that has yet to release a revoked lease, or null if there is none. That is the first holder of
+    /// which an arbiter has said that it got its lease in an earlier term (<c>HeldIn</c>) than the current one.
+    /// </summary>
     public string? FindAwaitedSite(ArbitratedTicket ticket) => (
         from arbiter in ticket.Arbiters
         let answer = _lastAnswers.GetValueOrDefault((ticket.Id, arbiter.Host))

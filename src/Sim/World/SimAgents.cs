@@ -152,6 +152,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         var normalDuration = ModelOf(call.Resource).Of(run.Keeper is null ? call.Action : AgentAction.Monitor);
         var duration =
             _random.Draw(run.Fault is { Kind: ResourceFaultKind.Slow } slow ? slow.Duration : normalDuration);
+        // An agent that hangs is killed at its timeout. One that never ends cannot be killed, and is abandoned later.
         var neverEnds = run.Fault?.Kind == ResourceFaultKind.NeverEnds;
         var hangs = neverEnds || run.Fault?.Kind == ResourceFaultKind.Hang || duration > call.Timeout.Ticks;
         var timeout = call.Timeout.Ticks + (neverEnds ? AbandonDelayTicks : 0);
@@ -177,6 +178,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             return;
         }
 
+        // The action may already have ended in another way, for example by its timeout.
         var wasRunning = _running.Remove(run);
         if (!wasRunning) return;
         if (run.Fault is { } fault) fault.HasTakenEffect = true;
@@ -308,7 +310,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     {
         if (run.Fault is { Kind: not ResourceFaultKind.Slow } fault)
         {
-            // The agent exits with the injected code. Only under the fault Partial has it done its work first.
+            // The agent exits with the injected code. Only under the fault Partial has it done its work first. Under
+            // the fault Lie, the code passes for a real result, so the agent gives no reason.
             var reason = fault.Kind == ResourceFaultKind.Lie ? "" : "injected failure";
             if (fault.Kind == ResourceFaultKind.Partial) ApplyEffect(run);
             FinishAction(run, AgentOutcome.Exited, fault.ExitCode, reason);
@@ -355,6 +358,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     private void FinishMonitor(AgentRun run, bool isRunning)
     {
         var isPromoted = isRunning && ReportsPromoted(run.Call.Resource);
+        // DemotedOnRecord has the nodes whose agent has reported a demotion, although the instance remains a primary.
         var stillServesAsPrimary = _world.Truth.Promotion(run.Call.Resource).DemotedOnRecord.Contains(_node.Id);
         if (!_world.Truth.IsPresent(run.Call.Resource, _node.Id))
             _world.Truth.OnSeenStopped(run.Call.Resource, _node.Id);
@@ -410,6 +414,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
                 // Only MigrateTo has a Migration. The other two actions change nothing.
                 run.Migration?.Complete();
                 break;
+            // Some databases cannot be demoted while they run. Their agent only records the demotion.
             case AgentAction.Demote when ModelOf(run.Call.Resource).IsPrimaryUntilStopped
                 && _world.Truth.Promotion(run.Call.Resource).PresentOn.Contains(_node.Id):
                 _world.Truth.Demotions.RecordDemotion(run.Call.Resource, _node.Id);
@@ -449,9 +454,11 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     {
         var resource = _world.Configuration.Resources[run.Call.Resource];
         run.Keeper?.AbandonPromotion();
+
         if (outcome == AgentOutcome.Exited) SetAttributes(resource.Index);
         if (outcome == AgentOutcome.Exited && DatabaseAgentOf(resource.Index) is { } agent)
         {
+            // The pgsql agent writes its own attributes, and replies when those writes are answered.
             agent.FinishAction(run.Call, () => run.HasReplied, () => SendReply(run, outcome, exitCode, reason));
             if (!run.HasReplied) ScheduleWriteTimeout(run);
             return;
@@ -463,6 +470,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             // The scores of pgsqlms, the agent of PostgreSQL Automatic Failover (PAF), outlast a boot.
             if (resource.Agent.EndsWith(":pgsqlms", StringComparison.Ordinal))
                 name = name with { Scope = AttributeName.Permanent };
+
+            // Use the score from the agent's model if it defines one, and otherwise the sample agent's score.
             var score =
                 ModelOf(resource.Index).Attributes.FirstOrDefault(each => each.Name == name.Name) is { } modelledScore
                     ? GetAttributeValue(modelledScore, resource.Index)
@@ -523,6 +532,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     {
         if (run.HasReplied) return;
         run.HasReplied = true;
+
+        // Decide whether the exit code is an expected result or a failure.
         var resource = _world.Configuration.Resources[run.Call.Resource];
         var isPromotable = resource.IsPromotable;
         var isProbe = run.Call.Action == AgentAction.Monitor && run.Call.Interval == TimeSpan.Zero;
@@ -535,6 +546,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         var isDeclined = run.Keeper is not null && exitCode == DatabaseSettings.DeclinedExitCode;
         var isExpectedCode = reportsRunning || isDeclined || isKnownFailure || (isProbe && exitCode == NotRunning);
         var isExpected = outcome == AgentOutcome.Exited && isExpectedCode;
+
         _world.CoverageCounter.OnActionEnded(_node.Id, run.Call, outcome, isExpected, reportsRunning);
         if (!isExpected) _world.Truth.OnActionFailed(run.Call, _node.Id, outcome, exitCode);
         if (!isExpected) _failedResources.Add(resource.Index);

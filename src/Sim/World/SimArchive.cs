@@ -1,6 +1,9 @@
 namespace Ocf.Sim;
 
-/// <summary>A range of a WAL history, from the write <c>From</c> to its end.</summary>
+/// <summary>
+/// The part of a simulated write-ahead log (WAL) from the position <c>From</c> to its end. A position counts writes,
+/// and a segment is a file with a fixed number of writes.
+/// </summary>
 internal readonly record struct SimWalRange(SimWal Wal, long From)
 {
     private const int WritesPerSegment = 2000;
@@ -24,6 +27,9 @@ internal sealed class SimArchive
 {
     private readonly List<SimWalRange> _ranges = [];
 
+    /// <summary>
+    /// Archives the complete segments of a range. A longer range replaces one with the same timeline and start.
+    /// </summary>
     public void Add(SimWalRange range)
     {
         var complete = range.CompleteSegments;
@@ -34,7 +40,9 @@ internal sealed class SimArchive
     }
 
     /// <summary>
-    /// The furthest WAL that the archive or one node has in the histories up to that timeline; null without a backup.
+    /// Returns the most advanced WAL of the database <paramref name="system"/>, on <paramref name="timeline"/> or an
+    /// earlier one. The candidates are the archived WAL and the restoring node's <paramref name="local"/> WAL. Returns
+    /// null if the archive has no such WAL, because then there is no base backup.
     /// </summary>
     public SimWal? FindLatest(ulong system, int timeline, SimWal? local)
     {
@@ -54,6 +62,8 @@ internal sealed class SimArchive
     {
         var archived = _ranges.FindAll(each => each.Wal.Timeline.System == target.Timeline.System);
         if (archived.Count == 0) return null;
+        // Start at the base backup. Each range that begins without a gap extends the replay, as far as it agrees with
+        // the target history.
         var end = archived.Min(each => each.From);
         foreach (var range in archived.Concat(unarchived).OrderBy(each => each.From))
             if (range.SegmentStart <= end)

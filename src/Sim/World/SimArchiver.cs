@@ -1,9 +1,9 @@
 namespace Ocf.Sim;
 
 /// <summary>
-/// Archives the WAL of one simulated database copy. A primary archives the WAL that it kept as a standby, and all that
-/// it writes. WAL that is unarchived when it stops waits in a queue, which survives a rewind or a fresh copy of the
-/// data.
+/// Archives the write-ahead log (WAL) of one simulated database copy. A primary archives the WAL that it kept as a
+/// standby, and all that it writes. When a primary stops, its complete WAL segments wait in a queue to be archived.
+/// The queue survives a rewind or a fresh copy of the data.
 /// </summary>
 internal sealed class SimArchiver(SimArchive archive)
 {

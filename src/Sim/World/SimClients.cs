@@ -7,8 +7,9 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// The clients that are connected to one incarnation of a simulated node. MODEL: most have one call, and learn of an
-/// answer or of the daemon's end at once. Others read at their own pace (<see cref="SimConnection"/>).
+/// The clients that are connected to one incarnation of a simulated node. There are two kinds, each with a session id.
+/// MODEL: most clients make a single call, and learn of an answer or of the daemon's end at once. The others open a
+/// <see cref="SimConnection"/>, from which they read at their own pace.
 /// </summary>
 internal sealed class SimClients : IClients
 {
@@ -21,6 +22,7 @@ internal sealed class SimClients : IClients
     /// <summary>How often a client on this machine has lost its connection, a lock or a session.</summary>
     public int LossCount { get; set; }
 
+    /// <summary>Registers a single-call client, and returns the id of its call.</summary>
     public ClientCall Connect(IClient client)
     {
         _lastSessionId++;
@@ -39,7 +41,7 @@ internal sealed class SimClients : IClients
         return connection;
     }
 
-    /// <summary>Ends a connection and forgets it, for a world that runs without limit.</summary>
+    /// <summary>Ends a connection and forgets it, so that a simulation without a time limit does not leak it.</summary>
     public void Close(SimConnection connection)
     {
         connection.Close();
@@ -59,6 +61,7 @@ internal sealed class SimClients : IClients
         foreach (var connection in _connections.Values) connection.Close();
     }
 
+    /// <summary>Delivers an answer to the single-call client or the connection that has made the call.</summary>
     void IClients.Tell(Kernel.Answered answered, Standing standing)
     {
         var (call, answer, isLast) = answered;
@@ -67,11 +70,18 @@ internal sealed class SimClients : IClients
         else if (_connections.TryGetValue(call.Session, out var connection)) connection.Deliver(answered, standing);
     }
 
+    /// <summary>Ends a call as lost, because the node's disk stalled for too long to deliver its answer.</summary>
     void IClients.Lose(ClientCall call)
     {
-        if (_clients.Remove(call.Session, out var client)) client.OnEnded();
-        else if (_connections.TryGetValue(call.Session, out var connection)) connection.LoseCall(call.Number);
-        if (client is not null) LossCount++;
+        if (_clients.Remove(call.Session, out var client))
+        {
+            client.OnEnded();
+            LossCount++;
+        }
+        else if (_connections.TryGetValue(call.Session, out var connection))
+        {
+            connection.LoseCall(call.Number);
+        }
     }
 
     private static bool IsLoss(ClientAnswer answer) =>

@@ -7,8 +7,9 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Simulates a foreign copy of the cluster that uses the same arbiter or quorum disks. It consists of one process
-/// around the real <see cref="WitnessClient"/>. MODEL: only one of its nodes polls, and its views follow a script.
+/// Simulates a second cluster that was copied from the real one, and competes for the vote of the same arbiter or
+/// quorum disks. The copy is only a real <see cref="WitnessClient"/>, to which this class feeds made-up views.
+/// MODEL: only one of the copy's nodes polls the witness, and its views follow a script.
 /// <para>
 /// There are two kinds. A cloned copy is a duplicate of one node's machine: it has that node's stored state, and claims
 /// the witness's vote for itself alone. A restored copy comes from a backup, and so is a new generation. Its view
@@ -61,6 +62,7 @@ internal sealed class SimClusterCopy(World world, NodeId self, ClusterConfigurat
         var stored = original.Of<WitnessClient>().StoredState;
         var quorum = original.Of<NodeQuorum>();
         _viewId = quorum.View?.Id ?? default;
+        // InForce[0] is the established electorate, which holds the identity of the enrolled witness.
         _witnessIdentity = quorum.QuorumRules?.InForce[0].Identity ?? 0;
         Step(stored with { Incarnation = stored.Incarnation + 1, Entropy = Witnesses.NewIdentity() });
         ClaimVoteAlone();
@@ -78,6 +80,8 @@ internal sealed class SimClusterCopy(World world, NodeId self, ClusterConfigurat
             _viewId.Packed, Parent: 0, cluster.MemberNodes, Lost: default, GenerationRole.Founder);
         Step(new Started(Incarnation: 1, Records: []) { Generation = generation, Entropy = Witnesses.NewIdentity() });
         RunViewCycle();
+
+        // One token later, the copy learns its cluster identity, which differs from the original's.
         var identity = new ClusterIdentity(Witnesses.NewIdentity(), Date: 0, IsOriginal: false);
         Witnesses.Schedule(cluster.Timing.Token.Ticks, () => Step(new ClusterIdentified(identity)));
     }
@@ -91,6 +95,7 @@ internal sealed class SimClusterCopy(World world, NodeId self, ClusterConfigurat
         Witnesses.Schedule((TimeWithAllNodes + TimeAlone).Ticks, RunViewCycle);
     }
 
+    /// <summary>Installs a view of this node alone, and asks for the witness's vote if the witness is known.</summary>
     private void ClaimVoteAlone()
     {
         var previousView = _viewId;
@@ -124,12 +129,13 @@ internal sealed class SimClusterCopy(World world, NodeId self, ClusterConfigurat
             var (kind, effect, _, delay) = _effects[i];
             if (kind == EffectKind.After) Witnesses.Schedule(delay.Ticks, () => Step(effect));
             else if (effect is WitnessSeen { Identity: not 0 } seen) _witnessIdentity = seen.Identity;
-            else if (effect is WitnessCall call) Witnesses.Schedule(Witnesses.DrawDelay(""), () => ServeCall(call));
+            else if (effect is WitnessCall call) Witnesses.Schedule(DrawTravelTime(), () => ServeCall(call));
         }
 
         _effects.Clear();
     }
 
+    /// <summary>Executes a call on the simulated witness. An unreachable witness gives a timeout.</summary>
     private void ServeCall(WitnessCall call)
     {
         const string timeoutReason = "no answer in time";
@@ -149,6 +155,7 @@ internal sealed class SimClusterCopy(World world, NodeId self, ClusterConfigurat
                     call.Id, Identity: 0, Sectors: [], timeoutReason));
                 break;
             default:
+                // The remaining kind of call runs the heuristics.
                 SendReply(new HeuristicsReply(call.Id));
                 break;
         }
@@ -176,5 +183,8 @@ internal sealed class SimClusterCopy(World world, NodeId self, ClusterConfigurat
     private bool IsReachable(string witness) => !Witnesses.HasFault(WitnessFaultKind.Cut, witness)
         && !Witnesses.HasFault(WitnessFaultKind.Hang, witness) && !Witnesses.HasFault(WitnessFaultKind.Down, witness);
 
-    private void SendReply(Reply reply) => Witnesses.Schedule(Witnesses.DrawDelay(""), () => Step(reply));
+    private void SendReply(Reply reply) => Witnesses.Schedule(DrawTravelTime(), () => Step(reply));
+
+    /// <summary>Draws how long one request or reply travels. The delay is not that of a particular witness.</summary>
+    private long DrawTravelTime() => Witnesses.DrawDelay(name: "");
 }

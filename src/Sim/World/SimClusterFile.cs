@@ -6,15 +6,22 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Simulates the cluster file of one machine. MODEL: each call takes milliseconds, and an occasional write up to three
-/// seconds. Addresses and parameters are always valid. The file survives every crash and every disk replacement. While
-/// the disk is full or failing, the evidence cannot be written. Nor can a revision with <c>MayWriteLater</c>, which the
-/// node then runs while the disk keeps the older file. Calls that touch files are made one at a time, and have no
-/// timeout.
+/// Simulates the cluster file of one machine, and answers the daemon's calls that read or change it.
 /// </summary>
 /// <remarks>
+/// <see cref="Ask"/> receives each call. A call that only computes gets its reply after a short delay. A call that
+/// touches files is scheduled, and <see cref="HandleEvent"/> carries it out, subject to the disk's faults.
+/// <para>
 /// The "evidence" is a note beside the cluster file that says to which cluster and generation the machine belongs, and
 /// that outlasts the data directory. A live revision is one that the node applies without restarting its daemon.
+/// <c>node.Program</c> holds what the machine's daemon is started with, including the cluster file (<c>File</c>).
+/// </para>
+/// <para>
+/// MODEL: each call takes milliseconds, and an occasional write up to three seconds. Calls that touch files are made
+/// one at a time, and have no timeout. Addresses and parameters are always valid. The file survives every crash and
+/// every disk replacement. While the disk is full or failing, the evidence cannot be written. A revision with
+/// <c>MayWriteLater</c> cannot be written either, but the node runs it while the disk keeps the older file.
+/// </para>
 /// </remarks>
 internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, IWorldPart
 {
@@ -50,6 +57,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         {
             KeepEvidence => EvidenceWriteDuration.Ticks,
             TryFile => TrialDuration.Ticks,
+            // One in eight of these writes is slow.
             InstallRevision { IsLive: true } => random.Draw(random.Below(8) == 0 ? SlowWriteLatency : NormalLatency),
             _ => random.Draw(NormalLatency),
         };
@@ -88,10 +96,13 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
     public void RetryStalledWork()
     {
         while (_stalledCalls.TryDequeue(out var call)) world.Simulation.Schedule(delay: 0, call);
+
+        // If the disk works again, the running file now replaces the older one on it.
         if (node is { IsRunning: true, Disk.Error: "", Program.StaleFileOnDisk: not null })
             SetStaleFileOnDisk(fileOnDisk: null);
     }
 
+    /// <summary>Carries out a scheduled call that touches files, unless the daemon has restarted since.</summary>
     public void HandleEvent(in ScheduledEvent occurrence)
     {
         if (occurrence.Incarnation != node.IncarnationCount || occurrence.Content is not ConfigurationCall call) return;
@@ -150,12 +161,12 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
             return;
         }
 
-        // Agreed.IsNew tells the daemon that it has just learned of the revision. The flag stays set in 'next' only
-        // while the daemon receives it below. It is cleared afterwards, so that a later start treats the revision as
-        // one that it found on its disk.
+        // Agreed.IsNew tells the daemon that it has just learned of the revision. The daemon gets 'next' with that flag
+        // below. The stored file then loses the flag, so that a later start does not treat the revision as new.
         var revisionWithoutNewFlag = next with { Agreed = next.Agreed with { IsNew = false } };
         ((SimFile)install.File).OnApplied?.Invoke(revisionWithoutNewFlag);
         world.Report(node.Id, new Told("reconfigure", $"applies change {next.Agreed.Number} of the configuration"));
+        // Tell the test oracle that the configuration has changed.
         world.Truth.ChangedAspects |= Aspect.Scenario;
         var fileOnDisk = node.Program.StaleFileOnDisk ?? node.Program.File;
         node.Program.File = next;

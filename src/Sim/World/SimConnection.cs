@@ -4,9 +4,14 @@ using Ocf.Kernel;
 namespace Ocf.Sim;
 
 /// <summary>
-/// The connection of a client that reads its answers at its own pace, under the same rules as on a real node. MODEL:
-/// its socket holds <see cref="SocketCapacity"/> answers of any length, and its requests reach the daemon at once.
+/// Simulates the connection between a daemon and a client that reads its answers at its own pace. MODEL: the socket
+/// holds <see cref="SocketCapacity"/> answers of any length, and requests reach the daemon at once.
 /// </summary>
+/// <remarks>
+/// <c>ProgramCalls</c> is the real daemon's table of a client's open calls and queued answers. An answer first waits in
+/// that table, then moves to the socket when there is room, and is finally read by the client. If the client reads too
+/// slowly, its calls are lost: the daemon ends them. If it reads nothing for too long, it is disconnected.
+/// </remarks>
 internal sealed class SimConnection(World world, SimNode node, ProgramCalls calls) : IWorldPart
 {
     private const int SocketCapacity = 250;
@@ -31,11 +36,14 @@ internal sealed class SimConnection(World world, SimNode node, ProgramCalls call
 
     public void SendRequest(ulong call, Message? request) => Send(new ClientAsk(call, request));
 
+    /// <summary>Passes a request from the client to the daemon.</summary>
     /// <param name="request">Null for bytes that the node cannot read.</param>
     public void Send(ClientAsk? request)
     {
         if (HasEnded) return;
-        PostAndFillSocket(calls.Take(request));
+        var eventForDaemon = calls.Take(request);
+        PostAndFillSocket(eventForDaemon);
+        // Disconnect a client that keeps sending requests and never reads that they were lost.
         if (calls.IsHopeless) Close();
     }
 
@@ -56,11 +64,16 @@ internal sealed class SimConnection(World world, SimNode node, ProgramCalls call
         foreach (var ended in calls.End()) PostToDaemon(ended);
     }
 
+    /// <summary>Queues the daemon's answer for the client, unless its call is no longer open.</summary>
     public void Deliver(Answered answered, Standing standing)
     {
-        if (calls.Answer(answered, standing) is { } response) PostAndFillSocket(calls.Keep(response));
+        if (calls.Answer(answered, standing) is not { } response) return;
+        // If the client's queue is full, the call is lost, and an event tells the daemon so.
+        var lostCallEvent = calls.Keep(response);
+        PostAndFillSocket(lostCallEvent);
     }
 
+    /// <summary>Ends a call as lost, because no answer will come.</summary>
     public void LoseCall(ulong call) => PostAndFillSocket(calls.Lose(call));
 
     /// <summary>
@@ -69,9 +82,14 @@ internal sealed class SimConnection(World world, SimNode node, ProgramCalls call
     public void HandleEvent(in ScheduledEvent occurrence)
     {
         _isReadTimerRunning = false;
-        if (_readCount == occurrence.Number && calls.HasNews) Close();
+        // The timer carries the read count from when it was started.
+        var hasReadNothing = _readCount == occurrence.Number;
+        if (hasReadNothing && HasQueuedAnswers) Close();
         else FillSocket();
     }
+
+    /// <summary>Whether an answer, or the notice of a lost call, still waits for room in the socket.</summary>
+    private bool HasQueuedAnswers => calls.HasNews;
 
     private void PostAndFillSocket(Event? input)
     {
@@ -81,16 +99,14 @@ internal sealed class SimConnection(World world, SimNode node, ProgramCalls call
 
     private void PostToDaemon(Event input) => node.Schedule(delay: 0, NodeInput.Command, number: 0, input);
 
-    /// <summary>
-    /// Moves waiting answers into the socket. If some still wait (<c>HasNews</c>), starts the read timeout
-    /// (<c>Patience</c>).
-    /// </summary>
+    /// <summary>Moves queued answers into the socket. If some do not fit, starts the read timeout.</summary>
     private void FillSocket()
     {
         while (!HasEnded && _socket.Count < SocketCapacity && calls.Next() is { } response)
             _socket.Enqueue(response);
-        if (HasEnded || _isReadTimerRunning || !calls.HasNews) return;
+        if (HasEnded || _isReadTimerRunning || !HasQueuedAnswers) return;
         _isReadTimerRunning = true;
-        world.Simulation.Schedule(ProgramCalls.Patience.Ticks, new ScheduledEvent(this, Code: 0, Number: _readCount));
+        var readTimeout = ProgramCalls.Patience;
+        world.Simulation.Schedule(readTimeout.Ticks, new ScheduledEvent(this, Code: 0, Number: _readCount));
     }
 }

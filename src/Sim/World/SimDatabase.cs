@@ -11,7 +11,11 @@ namespace Ocf.Sim;
 /// once. A copy survives a loss of power, and the loss of the disk with the cluster's store. A copy that is ahead of a
 /// new primary is rewound.
 /// </summary>
-/// <remarks>Writes are not events: positions are updated whenever something that they depend on changes.</remarks>
+/// <remarks>
+/// Writes are not events: positions are updated whenever something that they depend on changes. A position is a count
+/// of writes. A primary's "successors" are the standbys that its agent has declared fit to take over. A write is
+/// "protected" once all successors have it, so that no failover may lose it.
+/// </remarks>
 internal sealed class SimDatabase(World world, int resource, bool isSynchronous)
 {
     /// <summary>By how many writes an asynchronous standby is behind.</summary>
@@ -19,15 +23,21 @@ internal sealed class SimDatabase(World world, int resource, bool isSynchronous)
 
     private readonly Copy[] _copies = [.. world.Configuration.Nodes.Select(_ => new Copy())];
 
-    // The primaries that accept writes, the number of acknowledged writes, and how many of those no failover may lose.
+    // The primaries that accept writes.
     private NodeSet _writablePrimaries;
+
+    // The number of writes that clients saw acknowledged, and how many of those are protected.
     private long _acknowledgedWrites;
     private long _protectedWrites;
+
+    // The simulated time up to which the writes have been counted.
     private long _countedUntilMs;
 
     public bool IsSynchronous => isSynchronous;
 
-    /// <summary>Null for a resource without data.</summary>
+    /// <summary>
+    /// Creates the model for a <c>pgsql</c> resource with one primary and replication; null for any other resource.
+    /// </summary>
     public static SimDatabase? TryCreate(World world, Resource resource)
     {
         if (resource is not { Agent: "ocf:heartbeat:pgsql", CloneOptions.PromotedMax: 1 }) return null;
@@ -54,6 +64,7 @@ internal sealed class SimDatabase(World world, int resource, bool isSynchronous)
         Refresh();
     }
 
+    /// <summary>Promotes the copy. Writes that it lacks are lost, and the other copies are rewound to it.</summary>
     public DataPromotion Promote(NodeId node)
     {
         AccountForWrites();
@@ -95,12 +106,13 @@ internal sealed class SimDatabase(World world, int resource, bool isSynchronous)
             foreach (var standby in awake - primaries)
                 if (world.Network.AreConnected(primary, standby))
                     copy.Streaming += standby;
+            // A synchronous primary accepts writes only while all its successors stream.
             if (!isSynchronous || copy.Streaming.Contains(copy.Successors)) _writablePrimaries += primary;
             Replicate(copy);
         }
     }
 
-    /// <summary>Accounts for the writes since the last call.</summary>
+    /// <summary>Adds the writes that clients have made since the last call, one for each millisecond.</summary>
     private void AccountForWrites()
     {
         var writes = world.Simulation.Now / TimeSpan.TicksPerMillisecond - _countedUntilMs;
@@ -111,13 +123,21 @@ internal sealed class SimDatabase(World world, int resource, bool isSynchronous)
             _acknowledgedWrites += writes;
             primary.Position += writes;
             Replicate(primary);
+
+            // A synchronous write is protected once it is acknowledged, and an asynchronous one only when the slowest
+            // successor has it.
             var safePosition = _acknowledgedWrites;
-            foreach (var standby in isSynchronous ? NodeSet.Empty : primary.Successors)
-                safePosition = Math.Min(safePosition, PositionOf(standby));
+            if (!isSynchronous)
+                foreach (var standby in primary.Successors)
+                    safePosition = Math.Min(safePosition, PositionOf(standby));
             _protectedWrites = Math.Max(_protectedWrites, safePosition);
         }
     }
 
+    /// <summary>
+    /// Advances the standbys that stream from the primary. A synchronous successor gets all writes. Any other standby
+    /// lags by <see cref="AsyncLagWrites"/>, except that an asynchronous successor gets at least the protected writes.
+    /// </summary>
     private void Replicate(Copy primary)
     {
         foreach (var node in primary.Streaming)
@@ -134,8 +154,10 @@ internal sealed class SimDatabase(World world, int resource, bool isSynchronous)
     {
         public long Position { get; set; }
 
+        /// <summary>On a primary: the standbys that stream from it.</summary>
         public NodeSet Streaming { get; set; }
 
+        /// <summary>On a primary: the standbys that are declared fit to take over.</summary>
         public NodeSet Successors { get; set; }
     }
 }

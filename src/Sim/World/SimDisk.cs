@@ -18,8 +18,9 @@ internal sealed class SimDisk : IDisk, IWorldPart
     /// </summary>
     public const int MaxWaitingBytes = 32 << 20;
 
-    // The codes of the events that this class schedules: a sync has ended, or a write has left the cache. In these
-    // events the field Incarnation holds _syncGeneration or _cacheGeneration.
+    // The codes of the events that this class schedules: a sync has ended, or a write has left the cache. To make these
+    // events cancellable, their field Incarnation holds _syncGeneration or _cacheGeneration, not a daemon's
+    // incarnation. An event with an outdated generation is ignored.
     private const int SyncedCode = 0;
     private const int CacheDrainedCode = 1;
 
@@ -35,8 +36,8 @@ internal sealed class SimDisk : IDisk, IWorldPart
     private readonly RandomSource _random;
     private readonly RandomSource _faultRandom;
 
-    // The writes that wait for a sync, and those that the disk has acknowledged although they are not durable. The
-    // cache is used only under the fault LoseSync.
+    // _pendingWrites wait for a sync. _volatileCache has the writes that the disk has acknowledged although they are
+    // not durable. It is used only under the fault LoseSync, in which the disk lies about its syncs.
     private readonly Queue<Pending> _pendingWrites = new();
     private readonly Queue<Pending> _volatileCache = new();
     private readonly WireWriter _writer = new();
@@ -58,8 +59,8 @@ internal sealed class SimDisk : IDisk, IWorldPart
     private long _waitingBytes;
 
     // As in the real store, one slow sync covers all writes that waited for it. Otherwise a backlog would grow without
-    // bound. Attempt is the _syncGeneration of that sync. Left is the number of its writes that have yet to complete.
-    private (int Attempt, int Left) _slowSyncBatch;
+    // bound. This holds the _syncGeneration of that sync, and how many of its writes have yet to complete.
+    private (int Generation, int RemainingWrites) _slowSyncBatch;
 
     // Incremented to cancel the scheduled drains of the cache.
     private int _cacheGeneration;
@@ -177,12 +178,15 @@ internal sealed class SimDisk : IDisk, IWorldPart
         switch (kind)
         {
             case DiskFaultKind.BitRot:
+                // Bits flip in a random stored record.
                 _image.Damage(DrawJournalPosition(_image.Count));
                 return;
             case DiskFaultKind.RotTail:
+                // The last stored record reads as zeros.
                 _image.Erase(_image.Count - 1);
                 return;
             case DiskFaultKind.Misdirect:
+                // The next write overwrites an earlier record.
                 _misdirectsNextWrite = true;
                 return;
         }
@@ -191,6 +195,8 @@ internal sealed class SimDisk : IDisk, IWorldPart
         _drainDelay = duration;
         Latency = kind == DiskFaultKind.Slow ? duration : _world.Options.DiskLatency;
         if (kind != DiskFaultKind.LoseSync) DrainCache(_volatileCache.Count);
+
+        // Cancel the sync that is under way, and start it again under the new fault.
         _syncGeneration++;
         _isSyncing = false;
         Space.SetFault(kind, duration);
@@ -243,7 +249,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
     {
         _syncGeneration++;
         _isSyncing = false;
-        // See PlannedState for the encoding. If it is null, so are the remainder and the quotient.
+        // PlannedCrashState is 2 * surviving writes, plus 1 for a torn write. If it is null, so is plannedKeptWrites.
         var isTorn = _fault == DiskFaultKind.Torn || PlannedCrashState % 2 == 1;
         var plannedKeptWrites = PlannedCrashState / 2;
         var keptWrites = plannedKeptWrites ?? _random.Below(_pendingWrites.Count + 1);
@@ -323,13 +329,12 @@ internal sealed class SimDisk : IDisk, IWorldPart
         if (_isSyncing || IsStalled || _pendingWrites.Count == 0) return;
         _isSyncing = true;
         // A write that the last sync covers completes without a further delay.
-        var isCoveredByLastSync = _slowSyncBatch.Attempt == _syncGeneration && _slowSyncBatch.Left > 0;
+        var isCoveredByLastSync = _slowSyncBatch.Generation == _syncGeneration && _slowSyncBatch.RemainingWrites > 0;
         var newBatchSize = _fault == DiskFaultKind.Slow ? _pendingWrites.Count : 1;
-        var remaining = isCoveredByLastSync ? _slowSyncBatch.Left : newBatchSize;
+        var remaining = isCoveredByLastSync ? _slowSyncBatch.RemainingWrites : newBatchSize;
         _slowSyncBatch = (_syncGeneration, remaining - 1);
-        _world.Simulation
-            .Schedule(
-                isCoveredByLastSync ? 0 : _random.Draw(Latency), new ScheduledEvent(this, SyncedCode, _syncGeneration));
+        var delay = isCoveredByLastSync ? 0 : _random.Draw(Latency);
+        _world.Simulation.Schedule(delay, new ScheduledEvent(this, SyncedCode, _syncGeneration));
     }
 
     private readonly record struct Pending(long Sequence, StoreChange Change);

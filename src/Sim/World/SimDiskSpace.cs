@@ -5,8 +5,10 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Simulates the free blocks and inodes of a node's file system. MODEL: on a full disk the store never compacts its
-/// journal, so each write uses up part of the reserve. The node learns of a change at the next measurement.
+/// Simulates the free blocks and inodes of a node's file system. The store keeps a reserve of disk space, from which it
+/// writes when the disk is full. MODEL: on a full disk the store never compacts its journal, so each write uses up part
+/// of the reserve. The node learns of a change at its next measurement, which also shows whether more than half of the
+/// reserve is left.
 /// </summary>
 internal sealed class SimDiskSpace(World world, SimNode node, RandomSource random) : IWorldPart
 {
@@ -14,13 +16,15 @@ internal sealed class SimDiskSpace(World world, SimNode node, RandomSource rando
     private const long TotalInodes = 1 << 20;
     private const long HalfReserveBytes = DiskMeasured.ReserveBytes / 2;
 
-    // The codes of this part's occurrences.
+    // The codes of the events that this class schedules for itself.
     private const int HalfReserveSpentCode = 0;
     private const int MeasureCode = 1;
 
     private long _freeBytes = TotalBytes / 2;
     private long _reserveBytes = DiskMeasured.ReserveBytes;
     private bool _lacksInodes;
+
+    // Counts the calls of SetFault, so that an event scheduled for an earlier fault can be ignored.
     private int _faultGeneration;
 
     public NodeId? Owner => node.Id;
@@ -28,6 +32,7 @@ internal sealed class SimDiskSpace(World world, SimNode node, RandomSource rando
     public DiskMeasured Measurement =>
         new(TotalBytes, _freeBytes, TotalInodes, _lacksInodes ? 0 : TotalInodes / 2, _reserveBytes > HalfReserveBytes);
 
+    /// <summary>Replaces the current fault. Any kind that leaves free blocks and inodes restores the reserve.</summary>
     /// <param name="timeToSpendHalf">
     /// The time until half of the reserve is used up; zero if only the store's writes use it.
     /// </param>
@@ -42,7 +47,9 @@ internal sealed class SimDiskSpace(World world, SimNode node, RandomSource rando
         };
         _lacksInodes = kind == DiskFaultKind.NoInodes;
         _faultGeneration++;
-        if (_freeBytes > 0 && !_lacksInodes) _reserveBytes = DiskMeasured.ReserveBytes;
+
+        var isDiskFull = _freeBytes <= 0 || _lacksInodes;
+        if (!isDiskFull) _reserveBytes = DiskMeasured.ReserveBytes;
         else if (timeToSpendHalf != SpanDistribution.Zero)
             world.Simulation.Schedule(
                 random.Draw(timeToSpendHalf), new ScheduledEvent(this, HalfReserveSpentCode, _faultGeneration));
@@ -65,17 +72,25 @@ internal sealed class SimDiskSpace(World world, SimNode node, RandomSource rando
 
     public void HandleEvent(in ScheduledEvent occurrence)
     {
-        if (occurrence.Code == MeasureCode) SendMeasurement();
-        else if (occurrence.Incarnation == _faultGeneration)
-            SpendReserve(Math.Max(0, _reserveBytes - HalfReserveBytes));
+        if (occurrence.Code == MeasureCode)
+        {
+            SendMeasurement();
+            return;
+        }
+
+        // The event is HalfReserveSpentCode. Its Incarnation field holds the fault generation that has scheduled it.
+        var isForCurrentFault = occurrence.Incarnation == _faultGeneration;
+        if (isForCurrentFault) SpendReserve(Math.Max(0, _reserveBytes - HalfReserveBytes));
     }
 
     private void SpendReserve(long bytes)
     {
-        if (_reserveBytes > HalfReserveBytes && _reserveBytes - bytes <= HalfReserveBytes) ScheduleMeasurement();
+        var dropsToHalf = _reserveBytes > HalfReserveBytes && _reserveBytes - bytes <= HalfReserveBytes;
+        if (dropsToHalf) ScheduleMeasurement();
         _reserveBytes -= bytes;
     }
 
+    /// <summary>Schedules the node's next periodic measurement, at a random time within one interval.</summary>
     private void ScheduleMeasurement() =>
         world.Simulation.Schedule(
             random.Below(DiskMeasured.Interval.Ticks), new ScheduledEvent(this, MeasureCode, Incarnation: 0));

@@ -28,8 +28,8 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
     // The agents that a peer has reported as fencing storage.
     private readonly HashSet<string> _reportedByPeers = [];
 
-    // The agents that the node has stored on its disk as fencing storage. Disk identifies that disk by its
-    // ReplacementCount.
+    // The agents that the node has stored on its disk as fencing storage. Disk is the disk's ReplacementCount at the
+    // time of writing, so a different count later means that the disk, and with it this list, is gone.
     private (int Disk, string[] Agents) _storedUnfencingAgents = (0, []);
     private RandomSource? _random;
 
@@ -48,12 +48,15 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
     public ClusterConfiguration ApplyAgentScopes(ClusterConfiguration file, ClusterConfiguration? running)
     {
         var scoped = AgentScopes.ApplyScopes(
-            RemoveScopeAnnotations(file), running, device => AgentScopes.ApplyRememberedUnfencing(
-            GetAbilities(device, acceptsCachedFailure: true),
-            IsRememberedAsUnfencing(device),
-            _reportedByPeers.Contains(device.Agent)));
+            RemoveScopeAnnotations(file),
+            running,
+            device => AgentScopes.ApplyRememberedUnfencing(
+                GetAbilities(device, acceptsCachedFailure: true),
+                IsRememberedAsUnfencing(device),
+                _reportedByPeers.Contains(device.Agent)));
 
-        // Return the same instance if no device's scope has a different source than before.
+        // ScopeSource says how a device's scope was determined, such as from the meta-data or from the configuration.
+        // If that is unchanged for every device, return the given instance.
         var isUnchanged = scoped.Fencing.Select(OriginOf).SequenceEqual(file.Fencing.Select(OriginOf));
         return isUnchanged ? file : scoped;
 
@@ -64,6 +67,7 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
     public void PersistAgentScopes()
     {
         _reportedByPeers.Clear();
+        // A disk with an error stores nothing.
         if (node.Disk.Error == "")
             _storedUnfencingAgents =
                 (node.Disk.ReplacementCount, [.. AgentScopes.GetUnfencingAgents(node.Program.File)]);
@@ -78,6 +82,7 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
     /// <summary>Retries the agents whose meta-data could not be read.</summary>
     public void HandleEvent(in ScheduledEvent occurrence)
     {
+        // Ignore a retry that an earlier incarnation of the node has scheduled.
         if (occurrence.Incarnation != node.IncarnationCount) return;
         var assumedPowerSwitches = node.Program.File.Fencing
             .Where(device => AgentScopes.IsAssumedPowerSwitch(device) && _failedAgents.Contains(device.Agent));
@@ -95,8 +100,8 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
     }
 
     /// <summary>
-    /// Returns what the device's agent can do, from the cache or else from its meta-data. A cached failure to read that
-    /// is retried, unless <paramref name="acceptsCachedFailure"/> is set.
+    /// Returns what the device's agent can do, from the cache or else from its meta-data. If an earlier read has
+    /// failed, the meta-data is read again, unless <paramref name="acceptsCachedFailure"/> is set.
     /// </summary>
     public FenceAbilities GetAbilities(FencingDevice device, bool acceptsCachedFailure)
     {
@@ -108,7 +113,7 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
         return abilities ?? FenceAbilities.Unknown;
     }
 
-    /// <summary>Returns and resets the time for which agents have hung since the last call.</summary>
+    /// <summary>Returns for how many ticks agents have hung since the last call, and resets that time.</summary>
     public long ConsumeDelay()
     {
         var delay = _hangTicks;
@@ -160,7 +165,8 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
         if (isNewFailure && _failedAgents.Count == 1)
             world.Simulation.Schedule(NextRetryDelay(), new ScheduledEvent(this, Code: 0, node.IncarnationCount));
         _random ??= new RandomSource(world.Choices, "meta-data", world.Configuration.NameOf(node.Id));
-        _hangTicks = Math.Max(_hangTicks, Math.Min(MaxHangTicks, _random.Value.Draw(fault.Duration)));
+        var faultTicks = _random.Value.Draw(fault.Duration);
+        _hangTicks = Math.Max(_hangTicks, Math.Min(MaxHangTicks, faultTicks));
         return null;
     }
 }

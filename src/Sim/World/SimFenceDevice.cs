@@ -23,7 +23,7 @@ internal sealed class SimFenceDevice : IWorldPart
     private static readonly SpanDistribution ReplyLatency =
         SpanDistribution.Uniform(TimeSpan.FromMilliseconds(1), TimeSpan.FromMilliseconds(20));
 
-    /// <summary>The duration of a check. It is fixed, so that a check consumes no random choices.</summary>
+    /// <summary>The duration of a health check. It is fixed, so that the check consumes no random choices.</summary>
     private static readonly TimeSpan CheckDuration = TimeSpan.FromMilliseconds(10);
 
     private readonly World _world;
@@ -95,6 +95,7 @@ internal sealed class SimFenceDevice : IWorldPart
         && (fault.Kind != DeviceFaultKind.BoardDead || !_world.Nodes[target.Index].HasPower));
 
     /// <summary>Consumes one occurrence of a fault of that kind; returns null if none applies to the node.</summary>
+    /// <remarks>Unlike <see cref="FindFault"/>, this prefers the oldest fault.</remarks>
     public DeviceFault? ConsumeFault(NodeId node, DeviceFaultKind kind)
     {
         foreach (var fault in _faults)
@@ -117,7 +118,7 @@ internal sealed class SimFenceDevice : IWorldPart
             return;
         }
 
-        // These two actions write and read a poison pill.
+        // Condemn writes a poison pill to the shared disk, and ReadSentence reads it.
         if (call.Action is PowerAction.Condemn or PowerAction.ReadSentence)
         {
             _pillDisk.HandleRequest(session, FindFault(session.Requester.Id));
@@ -133,6 +134,7 @@ internal sealed class SimFenceDevice : IWorldPart
         _queue.Add(session);
         var timeout = new ScheduledEvent(this, TimeoutCode, Incarnation: 0, Number: 0, session);
         _world.Simulation.Schedule(session.Delay + session.Call.Timeout.Ticks, timeout);
+        // An idle device starts at once. Otherwise RemoveSession starts this session when its turn comes.
         if (_queue.Count == 1) StartSession(session);
     }
 
@@ -201,28 +203,19 @@ internal sealed class SimFenceDevice : IWorldPart
     /// </summary>
     private void AnswerHealthCheck(FenceSession session)
     {
-        var id = session.Call.Id;
         var target = session.Call.Target;
         var fault = FindFault(session.Requester.Id)?.Kind;
         var isSilent = fault == DeviceFaultKind.Hang
             || (fault == DeviceFaultKind.BoardDead && !_world.Nodes[target.Index].HasPower && !HasCut(target));
-        var observedNode =
-            _world.Nodes[(fault == DeviceFaultKind.WrongOutlet ? MiswiredNodeFor(target) : target).Index];
-        var state = fault != DeviceFaultKind.Lie && IsSwitchedOn(observedNode) ? PowerOutcome.On : PowerOutcome.Off;
-        PowerReply reply;
-        if (isSilent) reply = new PowerReply(id, PowerOutcome.Unknown, "the device did not answer in time");
-        else if (fault == DeviceFaultKind.Error)
-            reply = new PowerReply(id, PowerOutcome.Failed, "the device reports an error");
-        else if (session.Step.Refusal is { } refusal) reply = new PowerReply(id, PowerOutcome.Failed, refusal);
-        else reply = new PowerReply(id, state, Reason: "");
+        var reply = CreateHealthReply(session, fault, isSilent);
 
-        // MODEL: on nodes with an even index, a failing agent exits with 2. For a status query that code also means
-        // "off". So the reply says "off", and IsBareExitCode says that the exit code is the only evidence for that.
-        // A stateless agent has no status to query.
+        // MODEL: some fence agents exit with 2 when they fail, although for a status query that code also means "off".
+        // The agents on nodes with an even index behave so. Their reply says "off", and IsBareExitCode says that the
+        // exit code is the only evidence for that. A stateless agent has no status to query.
         var failsOnEvenNode = fault == DeviceFaultKind.Error && session.Requester.Id.Index % 2 == 0;
         var isPowerSwitch = !LeavesPower && session.Call.Device is { IsHeuristic: false, IsPoisonPill: false };
         if (failsOnEvenNode && isPowerSwitch && !session.Step.IsStateless)
-            reply = new PowerReply(id, PowerOutcome.Off, Reason: "") { IsBareExitCode = true };
+            reply = new PowerReply(session.Call.Id, PowerOutcome.Off, Reason: "") { IsBareExitCode = true };
         // A heuristic has no power state to report.
         if (session.Call.Device.IsHeuristic && reply.Outcome == PowerOutcome.Off)
             reply = reply with { Outcome = PowerOutcome.On };
@@ -231,6 +224,23 @@ internal sealed class SimFenceDevice : IWorldPart
         var answer = new ScheduledEvent(
             session.Requester, NodeInput.Reply, session.Incarnation, session.Component, reply, (ulong)reply.Outcome);
         _world.Simulation.Schedule(session.Delay + (isSilent ? session.Call.Timeout : CheckDuration).Ticks, answer);
+    }
+
+    /// <summary>Returns an ordinary device's reply to a health check: an error, or the target's power state.</summary>
+    private PowerReply CreateHealthReply(FenceSession session, DeviceFaultKind? fault, bool isSilent)
+    {
+        var id = session.Call.Id;
+        if (isSilent) return new PowerReply(id, PowerOutcome.Unknown, "the device did not answer in time");
+        if (fault == DeviceFaultKind.Error)
+            return new PowerReply(id, PowerOutcome.Failed, "the device reports an error");
+        // Step.Refusal is set if the node will not even run the agent for this request.
+        if (session.Step.Refusal is { } refusal) return new PowerReply(id, PowerOutcome.Failed, refusal);
+
+        // A miswired device reports the state of another node, and a lying device always reports "off".
+        var target = session.Call.Target;
+        var observedNode = fault == DeviceFaultKind.WrongOutlet ? MiswiredNodeFor(target) : target;
+        var reportsOn = fault != DeviceFaultKind.Lie && IsSwitchedOn(_world.Nodes[observedNode.Index]);
+        return new PowerReply(id, reportsOn ? PowerOutcome.On : PowerOutcome.Off, Reason: "");
     }
 
     /// <summary>

@@ -18,11 +18,14 @@ internal sealed record SimFile(
     Action<ClusterConfiguration>? OnApplied) : ParsedFile(Content, Text, Cluster);
 
 /// <summary>
-/// The ingredients from which a simulated cluster file is built. They are applied to the scenario's cluster in this
-/// order: the operator's edits, then the change, then the commands that add and remove nodes.
+/// The inputs from which a simulated cluster file is built. <see cref="BuildConfiguration"/> starts from
+/// <paramref name="Edited"/>, applies <paramref name="Change"/>, and accounts for the nodes that commands have removed
+/// and added.
 /// </summary>
-/// <param name="Edited">The cluster of the scenario with the edits in that file.</param>
-/// <param name="Change">What a step of the scenario has changed besides, such as leaving some nodes out.</param>
+/// <param name="Edited">The scenario's cluster, including the operator's edits to the file.</param>
+/// <param name="Change">
+/// The further change that a step of the scenario has made. Its <c>Absent</c> nodes are left out of the file.
+/// </param>
 /// <param name="Keys">The names of the key files: the current key, then the previous one during a rotation.</param>
 /// <param name="Removed">The nodes that commands have removed, before or after the change.</param>
 /// <param name="Added">The nodes that the change leaves out, and that commands have added since.</param>
@@ -51,10 +54,14 @@ internal sealed record FileRecipe(
         return qualifiesForTwoNode ? (change with { IsTwoNode = true }).AppliedTo(Edited) : withoutTwoNode;
     }
 
-    /// <summary>Returns the recipe after a command has added the node.</summary>
+    /// <summary>
+    /// Returns the recipe after a command has added the node. The node enters <see cref="Added"/> only if the change
+    /// leaves it out; any other node is in the file once it is no longer in <see cref="Removed"/>.
+    /// </summary>
     public FileRecipe WithNode(NodeId node) =>
         this with { Removed = Removed - node, Added = (Added + node) & Change.Absent };
 
+    /// <summary>Returns the recipe after a command has removed the node.</summary>
     public FileRecipe WithoutNode(NodeId node) => this with { Removed = Removed + node, Added = Added - node };
 }
 
@@ -73,6 +80,7 @@ internal sealed class SimFileRegistry(ClusterConfiguration initialCluster)
     /// <summary>Called whenever a node applies a file that was added with <see cref="Add(FileRecipe)"/>.</summary>
     public Action<ClusterConfiguration, FileRecipe>? OnApplied { get; set; }
 
+    /// <summary>Builds a file from the recipe and adds it. The change's comment bytes give its length.</summary>
     public SimFile Add(FileRecipe recipe) =>
         Add(recipe.BuildConfiguration(), recipe, next => OnApplied?.Invoke(next, recipe), recipe.Change.CommentBytes);
 

@@ -25,7 +25,10 @@ internal sealed class SimInstallation(World world, NodeId node) : INetwork
     /// </summary>
     public ClusterConfiguration? StaleFileOnDisk { get; set; }
 
-    /// <summary>See <see cref="Started.Evidence"/>. It is stored next to the cluster file.</summary>
+    /// <summary>
+    /// Identifies the cluster and generation to which the cluster file belongs (see <see cref="Started.Evidence"/>). It
+    /// is stored next to that file, so it outlasts a loss of the data directory.
+    /// </summary>
     public Evidence Evidence { get; set; }
 
     /// <summary>The protocol levels of the installed program: the next start of the daemon runs it.</summary>
@@ -37,10 +40,10 @@ internal sealed class SimInstallation(World world, NodeId node) : INetwork
     /// <summary>The protocol level at which the node encodes its messages.</summary>
     public int Level { get; set; } = ProtocolLevel.Newest;
 
-    /// <summary>The nodes outside its cluster file whose packets it accepts.</summary>
+    /// <summary>The nodes outside this machine's cluster file whose packets the daemon accepts.</summary>
     public NodeSet Outsiders { get; set; }
 
-    /// <inheritdoc cref="ReachOutsiders.AcceptsStrangers"/>
+    /// <summary>Whether the daemon also accepts packets from any unknown node that has the cluster key.</summary>
     public bool AcceptsStrangers { get; set; }
 
     /// <inheritdoc cref="ReachOutsiders.Keys"/>
@@ -58,13 +61,17 @@ internal sealed class SimInstallation(World world, NodeId node) : INetwork
 
     public void Send(NodeSet to, Message message) => world.Network.Send(node, to, message);
 
-    /// <summary>Delivers an input to the node's host.</summary>
+    /// <summary>Delivers an input to the host that runs the daemon's components.</summary>
     public void Deliver(NodeHost host, in ScheduledEvent occurrence)
     {
+        // The meaning of Number depends on the input. For a message it is the sender's node index, for a timer or a
+        // reply it identifies the component, and for Durable it identifies the write.
         var number = (int)occurrence.Number;
-        // Match the code first, because each test for a base class walks the event's class hierarchy.
+
+        // For speed, match the code before the type: each test for a base class walks the event's class hierarchy.
         switch (occurrence.Code, occurrence.Content)
         {
+            // A message from the network is dropped unless the daemon accepts its sender.
             case (NodeInput.Message, Message { Channel: not Channel.Local } message):
                 var from = new NodeId((byte)number);
                 if (host.Stack.Context.Knows(from) || Outsiders.Contains(from) || AcceptsStrangers)
@@ -82,6 +89,7 @@ internal sealed class SimInstallation(World world, NodeId node) : INetwork
             case (NodeInput.StoreFailed, string reason):
                 host.Halt(reason);
                 break;
+            // Any other message, such as one on the local channel, is delivered without a check of its sender.
             case (_, Message message and not ClientRequest):
                 host.OnMessage(new NodeId((byte)number), AsDecodedByThisRelease(message));
                 break;
@@ -93,6 +101,7 @@ internal sealed class SimInstallation(World world, NodeId node) : INetwork
         }
     }
 
+    /// <summary>If the daemon simulates an older release, returns the message as that release would read it.</summary>
     private Message AsDecodedByThisRelease(Message message) =>
         RunningLevels == LevelRange.Ours ? message : world.Network.DecodeAsOlderRelease(RunningLevels, message);
 }

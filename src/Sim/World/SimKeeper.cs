@@ -13,7 +13,8 @@ namespace Ocf.Sim;
 /// The keeper runs a loop on one timer. At each wake-up it executes the pending step, publishes a report of its copy to
 /// the cluster, asks the rules for the next step, and sets the timer to the duration of that step. The "record" is the
 /// database's entry in the replicated state, which names the elected primary and the current procedure, such as a
-/// restore.
+/// restore. <c>replication.Refresh</c> brings the simulated servers up to the current time, so it is called before and
+/// after they are changed.
 /// </remarks>
 internal sealed class SimKeeper(
     World world, SimReplication replication, NodeId nodeId, int resource, RandomSource random)
@@ -24,7 +25,9 @@ internal sealed class SimKeeper(
     private const int RetryMs = 1000;
     private const int StartTimeoutMs = 5000;
 
-    /// <summary>For this long after a fault, the keeper also publishes mere progress of its copy.</summary>
+    /// <summary>
+    /// For this long after a fault, the keeper publishes its report even if only the WAL position has advanced.
+    /// </summary>
     private const int QuietAfterFaultMs = 15_000;
 
     private static readonly TimeSpan ArchiveCheckTime = TimeSpan.FromSeconds(1);
@@ -193,6 +196,7 @@ internal sealed class SimKeeper(
         }
         var input = BuildInput(settings);
         if (input.Local.IsStreaming || Server.IsPrimary) _killCount = 0;
+        // Pass on whether the record suspends WAL archiving. While the record is unknown, the last value stays.
         Server.HoldsArchiving = input.State?.Record.HoldsArchiving ?? Server.HoldsArchiving;
         // A write of the record is over once the record has a new revision.
         if (input.State is not null && input.State.Revision != _revisionBeforeCommit) _isCommitting = false;
@@ -247,15 +251,15 @@ internal sealed class SimKeeper(
     };
 
     /// <summary>
-    /// Publishes the copy's report if it has changed. MODEL: mere progress is published only shortly after faults;
-    /// otherwise no run would ever settle.
+    /// Publishes the copy's report if it has changed. MODEL: a report in which only the WAL position has advanced is
+    /// published only shortly after a fault. Otherwise no run would ever settle.
     /// </summary>
     private void PublishReport(CopyInput input)
     {
         var isQuiet = world.Simulation.Now - world.Truth.LastFaultAt > QuietAfterFaultMs * TimeSpan.TicksPerMillisecond;
         if (CopyRules.BuildReport(input) is not { } report) return;
 
-        // Progress alone is published once enough time has passed. In a quiet cluster, pretend that none has.
+        // Such progress alone is published once enough time has passed. In a quiet cluster, pretend that none has.
         var timeSincePublished = isQuiet ? TimeSpan.Zero : Node.Now - _publishedAt;
         var needsPublishing = report.NeedsPublishing(input.State?.ReportOf(nodeId), timeSincePublished);
         if (needsPublishing && _connection?.TryPublish(report) == true) _publishedAt = Node.Now;
@@ -273,9 +277,9 @@ internal sealed class SimKeeper(
     }
 
     /// <summary>
-    /// With asynchronous replication, marks the writes that are older than the lag limit as protected: no failover may
-    /// lose them. The record lists the standbys that are within that limit, and the primary must update the list when
-    /// one falls behind. So a primary that leaves the record unchanged asserts that they have all such writes.
+    /// With asynchronous replication, tells the test oracle that no failover may lose the writes that are older than
+    /// the lag limit. The record lists the standbys that are within that limit, and the primary must update the list
+    /// when one falls behind. So if the primary leaves the record unchanged, those standbys have all such writes.
     /// </summary>
     private void MarkLaggedWritesSafe(DatabaseSettings settings)
     {

@@ -14,6 +14,8 @@ internal sealed class SimKeeperConnection(SimNode node, string resource, Action 
     private static readonly TimeSpan WriteTimeout = TimeSpan.FromSeconds(2);
 
     private readonly HashSet<string> _keysBeingWritten = [];
+
+    // The entries received so far. They become State once the last part of an answer has arrived.
     private DatabaseState _partialState = DatabaseState.CreateEmpty(node.Stack?.Of<IAttributes>().All.Generation ?? 0);
     private ClientCall _watch;
 
@@ -50,6 +52,7 @@ internal sealed class SimKeeperConnection(SimNode node, string resource, Action 
         return TryWrite(key, record.ToText(), [new StateCondition(key, revision)]);
     }
 
+    /// <summary>Applies an answer to the watch. An unexpected answer, or the last one, closes the connection.</summary>
     public void OnAnswer(ClientAnswer answer, bool isLast)
     {
         if (answer is not StateTold response || isLast)
@@ -58,6 +61,7 @@ internal sealed class SimKeeperConnection(SimNode node, string resource, Action 
             return;
         }
 
+        // A whole answer replaces all known entries. IsMore means that another part of the same answer follows.
         if (response.IsWhole) _partialState = DatabaseState.CreateEmpty(_partialState.Record.Generation);
         foreach (var entry in response.Entries)
             _partialState = _partialState.With(entry.Key, entry.Value, entry.Changed);

@@ -7,7 +7,7 @@ namespace Ocf.Sim;
 
 /// <summary>
 /// The key files of one machine, which survive every crash and every disk replacement. Two nodes communicate only while
-/// they use a common key. MODEL: a key is its file's name, and arbiters accept every key.
+/// they use a common key. MODEL: a key is represented by its file's name, and arbiters accept every key.
 /// </summary>
 internal sealed class SimKeys(World world, SimNode node)
 {
@@ -20,9 +20,9 @@ internal sealed class SimKeys(World world, SimNode node)
     public IReadOnlyList<string> InUse { get; set; } = InitialKeys;
 
     /// <summary>
-    /// The node's public key. During a rotation, the new cluster key is encrypted to it, and the result is called an
-    /// envelope. Each incarnation has its own public key, so it cannot open an envelope that was made for an earlier
-    /// one. MODEL: an envelope is simply the public key for which it was made.
+    /// The node's public key. During a rotation, the new cluster key is encrypted with this public key, and the result
+    /// is called an envelope. Each incarnation has its own public key, so a restarted node cannot open an envelope that
+    /// was made before the restart. MODEL: an envelope is simply the public key for which it was made.
     /// </summary>
     private Payload PublicKey => new(BitConverter.GetBytes(node.IncarnationCount));
 
@@ -53,7 +53,8 @@ internal sealed class SimKeys(World world, SimNode node)
     }
 
     /// <summary>
-    /// Returns why a key of the file is unavailable; empty if the machine has them all, or for no file.
+    /// Returns an error message for the first key that the cluster file names and this machine lacks. Returns an empty
+    /// string if no key is missing, or if <paramref name="file"/> is null.
     /// </summary>
     public string DescribeMissingKey(ParsedFile? file) =>
         file?.KeyFiles.FirstOrDefault(key => !Has(key)) is { } missing ? $"{missing}: there is no key file" : "";
@@ -82,9 +83,12 @@ internal sealed class SimKeys(World world, SimNode node)
     /// </summary>
     public KeyResult RunRotationStep(KeyStep step, string error)
     {
+        // Every action except Inspect writes to the machine's files.
         if (step.Action != KeyAction.Inspect && error != "") return new KeyResult(error, Arbiters: []);
+        // An envelope for another public key was made before this node restarted, so the node cannot open it.
         if (step.Action == KeyAction.Store && step.Envelope != PublicKey)
             return new KeyResult("it has restarted", Arbiters: []);
+
         if (step.Action == KeyAction.Store) _storedKeys.Add(step.File);
         if (step.Action == KeyAction.Delete && !InUse.Contains(step.File))
             _storedKeys.RemoveAll(key => key == step.File);
@@ -94,7 +98,8 @@ internal sealed class SimKeys(World world, SimNode node)
     private static Payload ContentOf(string key) => new(System.Text.Encoding.UTF8.GetBytes(key));
 
     /// <summary>
-    /// Whether that node has been removed, and this one has kept a key that the removed node still uses.
+    /// Whether the given node has been removed from the cluster, and this node has kept a key that the removed node
+    /// still uses. Such a key is called retired.
     /// </summary>
     private bool HasRetiredKeyOf(SimNode removed) => !node.Program.File.AllNodes.Contains(removed.Id)
         && node.Program.RetiredKeys.Any(

@@ -33,7 +33,7 @@ internal sealed class SimNetwork
     // By sender and receiver, at the index sender * _nodeCount + receiver.
     private readonly SimLink[] _links;
 
-    // So that a message that is sent again is not encoded again.
+    // Each sender's last message, cached so that a message that is sent again is not encoded again.
     private readonly EncodedMessage[] _lastEncodedBySender;
     private readonly WireWriter _writer = new();
     private int[] _encodedCountByTag = new int[WireForm.FamilySize];
@@ -95,8 +95,8 @@ internal sealed class SimNetwork
     }
 
     /// <summary>
-    /// Returns a message as an older release decodes it, without the fields that it does not know. A message type that
-    /// it does not know must never be sent to it.
+    /// Returns a message as an older release decodes it, without the fields that the release does not know. The caller
+    /// must not pass a message whose type the release does not know.
     /// </summary>
     public Message DecodeAsOlderRelease(LevelRange program, Message message)
     {
@@ -128,16 +128,20 @@ internal sealed class SimNetwork
                 runningNeighbours += other;
         if (!VoteMajority.IsHeldBy(runningNeighbours - badPeers, _world.Configuration)) return false;
         foreach (var other in badPeers)
-            if (!AreConnected(node, other) || CountPoorLinks(other, node) <= badPeers.Count)
-                return false;
+        {
+            var isPeerLikelierCause = AreConnected(node, other) && CountPoorLinks(other, node) > badPeers.Count;
+            if (!isPeerLikelierCause) return false;
+        }
+
         return true;
     }
 
     public bool HasBadLink(NodeId node) => !PeersOnBadLinks(node).IsEmpty;
 
     /// <summary>
-    /// Returns the peers on the node's bad links for which it is unclear which end is to blame. Such a peer may look
-    /// worse than the node, but only because of losses below 50 %. Without those, it has no more faulty links.
+    /// Returns the peers on the node's bad links for which it is unclear which end is to blame. A peer is clearly to
+    /// blame only if it has at least as many poor links to third nodes as this node has bad links. Here a packet loss
+    /// makes a link poor only from 50 % on.
     /// </summary>
     public NodeSet FindIndistinguishablePeers(NodeId node)
     {
@@ -196,9 +200,9 @@ internal sealed class SimNetwork
     }
 
     /// <summary>
-    /// Counts the node's links that have an obvious fault. A slight loss on one of them does not count if the link to
-    /// <paramref name="peer"/> has a greater loss (see the scenario
-    /// a-slight-loss-does-not-tell-which-end-of-a-bad-link-is-at-fault).
+    /// Counts the node's poor links. A lossy link counts if it loses at least as much as the link to
+    /// <paramref name="peer"/>, but never below 10 % and always from 25 % on. See scenario
+    /// <c>a-slight-loss-does-not-tell-which-end-of-a-bad-link-is-at-fault</c>.
     /// </summary>
     private int CountPoorLinks(NodeId node, NodeId peer)
     {
@@ -291,6 +295,9 @@ internal sealed class SimNetwork
             ? random.Happens(link.State.CommonLoss) || random.Happens(link.State.Losses[beat.Network])
             : random.Happens(quality.Loss);
 
+    /// <summary>
+    /// Passes the message's bytes through the link's wire model. Returns false if they are dropped or corrupted.
+    /// </summary>
     private bool TryTransmit(NodeId from, SimWire wire, LinkQuality quality, Message original, out long wireDelay)
     {
         if (!ReferenceEquals(_messageInWriter, original))

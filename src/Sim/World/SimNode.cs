@@ -120,21 +120,28 @@ internal sealed class SimNode : IWorldPart, IClock
     /// <summary>Whether the daemon is paused or the machine suspended, so that no input is handled.</summary>
     public bool IsFrozen => IsPaused || IsSuspended;
 
-    /// <summary>Incremented whenever the daemon ends, so that its pending events are recognised as stale.</summary>
+    /// <summary>
+    /// The simulator's number for the daemon's incarnation. It is incremented whenever the daemon ends, so that the
+    /// daemon's pending events are recognised as stale.
+    /// </summary>
     public int IncarnationCount { get; private set; } = 1;
 
     /// <summary>The digest of the message that is being handled, for the trace.</summary>
     public ulong Digest { get; private set; }
 
-    /// <summary>Steps over all incarnations.</summary>
+    /// <summary>How many steps (inputs handled) the daemon has made, over all incarnations.</summary>
     public long StepCount { get; private set; }
 
     /// <summary>Whether the daemon runs at normal speed, and its clock is not frozen.</summary>
     public bool IsHealthy => IsRunning && !IsImpaired;
 
+    /// <summary>Whether the daemon or its clock is frozen, or the daemon is slowed down.</summary>
     public bool IsImpaired => IsFrozen || Clock.IsFrozen || _inbox.ProcessingTime is not null;
 
-    /// <summary>Whether the processor is so slow that the node can detect it with its own timers.</summary>
+    /// <summary>
+    /// Whether the processor is so slow that the node can detect it with its own timers: one input may take a tenth of
+    /// a token or more.
+    /// </summary>
     public bool IsStarved => _inbox.ProcessingTime?.High >= Program.File.Timing.Token / 10;
 
     /// <summary>
@@ -159,6 +166,10 @@ internal sealed class SimNode : IWorldPart, IClock
         _timers.Schedule(new ScheduledEvent(this, NodeInput.Timer, IncarnationCount, component, timer, (ulong)dueAt));
     }
 
+    /// <summary>
+    /// Schedules an input for the present incarnation after <paramref name="delay"/> ticks. <paramref name="code"/> is
+    /// one of the constants of <see cref="NodeInput"/>.
+    /// </summary>
     public void Schedule(long delay, int code, long number, object? content = null)
     {
         // Sign the request as a real node's local socket does, so that simulated changes appear in the audit trail.
@@ -175,7 +186,7 @@ internal sealed class SimNode : IWorldPart, IClock
         }
 
         var isPacket = occurrence.Code == NodeInput.Message;
-        // Without a daemon, the kernel answers a packet. Number is the index of the sender.
+        // Without a daemon, the kernel answers a packet with "port closed". Number is the index of the sender.
         if (_host is null && isPacket && HasBooted && !IsSuspended)
             _world.Network.SendPortClosed(Id, new NodeId((byte)occurrence.Number));
         var isStale = !isPacket && occurrence.Incarnation != IncarnationCount;
@@ -214,10 +225,13 @@ internal sealed class SimNode : IWorldPart, IClock
         _world.Truth.OnPowerChanged(Id, isOn: false, reason);
     }
 
+    /// <summary>Starts a new incarnation of the daemon, unless one runs, or the machine has no power.</summary>
     public void StartDaemon()
     {
         // On a suspended machine, TryDefer postpones the call until the machine wakes.
         if (!HasPower || IsRunning || _suspension.TryDefer(StartDaemon)) return;
+        // The daemon reads the cluster file from disk, which is stale if the last revision could not be written. It
+        // asks the fence agents for their scopes, which say what each device cuts, such as power or storage.
         Program.File = FenceAgents.ApplyAgentScopes(Program.StaleFileOnDisk ?? Program.File, running: null);
         // If reading a fence agent's meta-data has hung, the daemon starts that much later.
         var delay = FenceAgents.ConsumeDelay();
@@ -239,6 +253,7 @@ internal sealed class SimNode : IWorldPart, IClock
             return;
         }
 
+        // A torn record is one that a crash has left half written.
         if (store.TornCount > 0) _world.Report(Id, new PartChanged(MachinePart.Disk, "cuts off what a crash has torn"));
         IsPaused = false;
         LeftCleanly = false;
@@ -251,6 +266,8 @@ internal sealed class SimNode : IWorldPart, IClock
                 BootNotes = _bootNotes.ForBoot(BootCount),
                 Witnesses = new SimWitnessPort(_world, this),
             };
+        // Create the host with a fresh set of components. Speaks is the range of protocol levels that it supports, and
+        // Evidence is the machine's record of the cluster and generation to which its cluster file belongs.
         var now = _world.Simulation.Now;
         var stack = _world.BuildStack(Id);
         var host = new NodeHost(Id, stack, ports, _world)
@@ -258,7 +275,8 @@ internal sealed class SimNode : IWorldPart, IClock
             Speaks = Program.OnDaemonStarting(), Evidence = Program.Evidence,
             IncarnationKnownToPeers = _incarnationKnownToPeers,
 
-            // Derived from a hash instead of a random choice, so that identities also differ in a shrunk run.
+            // The seed of the daemon's random identities. It is a hash instead of a random choice, because shrinking a
+            // failed run simplifies the random choices, which could make two identities equal.
             Entropy = StableHash.Mix(StableHash.Mix(StableHash.Of($"{Id}"), (ulong)IncarnationCount), (ulong)now),
         };
         _host = host;
@@ -269,6 +287,7 @@ internal sealed class SimNode : IWorldPart, IClock
         host.Start(_world.RecordCache.Decode(store), clockIncarnation, bootId, Date);
         Disk.RecordStart(host.Incarnation);
         Disk.Space.OnStart();
+        // Tell the new daemon if its network cable is already unplugged.
         if (_world.Network.Cables.Unplugged.Contains(Id))
             Schedule(delay: 0, NodeInput.Command, number: 0, new CarrierChanged(IsUp: false));
         new MembershipWatcher(_world, Id).Connect(_host, Clients);
@@ -364,6 +383,7 @@ internal sealed class SimNode : IWorldPart, IClock
         if (_host is not null) Handle(_host, occurrence);
     }
 
+    /// <summary>Ends the daemon at once, and discards its queued inputs.</summary>
     public void EndIncarnation(string reason)
     {
         _host?.Halt(reason);
@@ -385,6 +405,7 @@ internal sealed class SimNode : IWorldPart, IClock
     {
         StepCount++;
         if (_world.Options.CrashAt is not { } crash || crash.Node != Id || crash.Step != StepCount) return;
+        // Report how many different disk states a crash could leave now, and select the one that the run has planned.
         _world.CrashStateCount = Disk.CrashStateCount;
         Disk.PlannedCrashState = crash.DiskState;
         _host?.Halt("dies in the middle of a step");
@@ -397,6 +418,7 @@ internal sealed class SimNode : IWorldPart, IClock
     private void OnStartDue(in ScheduledEvent occurrence)
     {
         if (occurrence.Incarnation != PowerGeneration || !HasPower) return;
+        // A daemon that left for lack of disk space does not start until there is space. Check again later.
         if (_awaitsSpace && !Disk.Space.Measurement.AllowsReturn)
         {
             _world.Simulation.Schedule(DiskMeasured.Interval.Ticks, occurrence);

@@ -22,6 +22,7 @@ internal sealed class SimPgsqlAgent(World world, SimNode node, int resource, Sim
     private const string Asynchronous = "STREAMING|ASYNC";
     private const string Disconnected = "DISCONNECT";
 
+    // The promotion scores: of the primary, of a standby that may take over, and of a copy that must not be promoted.
     private const string PrimaryScore = "1000";
     private const string SuccessorScore = "100";
     private const string NoScore = "-INFINITY";
@@ -86,7 +87,8 @@ internal sealed class SimPgsqlAgent(World world, SimNode node, int resource, Sim
     private IEnumerable<AttributeValue> ListWritesAfter(AgentCall call)
     {
         var isActive = world.Truth.IsPresent(resource, node.Id);
-        // A monitor with an interval of zero is a probe.
+        // The agent sets its own score after an action that changes the instance, and after a probe that finds the
+        // instance running. A probe is a monitor with an interval of zero.
         var setsScore = call.Action.ChangesInstance()
             || (isActive && call is { Action: AgentAction.Monitor, Interval.Ticks: 0 });
         if (Primaries.Contains(node.Id))
@@ -109,18 +111,19 @@ internal sealed class SimPgsqlAgent(World world, SimNode node, int resource, Sim
     }
 
     /// <summary>
-    /// Updates a standby's status and score. The primary's successors are the standbys that may take over. With
-    /// synchronous replication, commits wait for them. The order matters: a standby becomes a successor before its
-    /// attributes say that it is fit for promotion, and ceases to be one only after they say that it is not.
+    /// Updates a standby's status and score on the primary. The simulated database keeps a set of "successors": the
+    /// standbys that may take over, and for which synchronous commits wait. The order matters. A standby is added to
+    /// the successors before its attributes allow a promotion, and is removed only after they forbid one.
     /// </summary>
     private IEnumerable<AttributeValue> UpdateStandby(NodeId standby)
     {
+        // This node may have been demoted while an earlier write was under way.
         if (!Primaries.Contains(node.Id)) yield break;
         var successors = database.SuccessorsOf(node.Id);
         if (!database.StreamingFrom(node.Id).Contains(standby))
         {
-            // For a successor, write the status even if the local copy of the attributes already shows it. An earlier
-            // write of another value may still be under way, so that copy proves nothing.
+            // The standby is disconnected. If it is a successor, write that status even if this node already reads it
+            // as disconnected, because an earlier write of another status may still be under way.
             if (successors.Contains(standby)) yield return new(StatusAttributeOf(standby), Disconnected);
             foreach (var change in SetStatusAndScore(standby, Disconnected, NoScore)) yield return change;
             database.SetSuccessors(node.Id, database.SuccessorsOf(node.Id) - standby);
@@ -162,6 +165,7 @@ internal sealed class SimPgsqlAgent(World world, SimNode node, int resource, Sim
             world.Report(node.Id, new Told("attribute", $"sets {name.Name} of {name.Owner} to {value}"));
         world.Truth.Prohibitions.Attributes.SendRequest(node, new SetAttribute(name, value, TimeSpan.Zero), answer =>
         {
+            // Give up if the request got no regular answer, or the agent was killed meanwhile.
             if (answer is not AttributeSet result || isKilled()) return;
             if (result.Outcome == StateOutcome.Done || name.Owner == NameOf(node.Id))
                 WriteAttributes(changes, isKilled, onDone);

@@ -21,6 +21,11 @@ namespace Ocf.Sim;
 /// <see cref="Advance"/> to account for the time that has passed. Each field named <c>…AtMs</c> is the time at which
 /// something is or was due.
 /// </para>
+/// <para>
+/// The report (<see cref="LocalCopy"/>) is what the keeper tells the cluster about this copy. A procedure is a restore
+/// or an upgrade that an operator has requested; <see cref="Worker"/> simulates its work. <see cref="Link"/> simulates
+/// how a standby checks its upstream server and connects to it.
+/// </para>
 /// </remarks>
 /// <param name="faults">The database faults of the node, shared by its copies of all major versions.</param>
 internal sealed class SimPostgresServer(
@@ -161,6 +166,10 @@ internal sealed class SimPostgresServer(
     public bool IsStreaming =>
         _streamingSource is { IsPrimary: true } && Wal?.End + _lagWrites >= _streamingSource.Wal?.End;
 
+    /// <summary>
+    /// Whether this is a primary that can acknowledge commits: its rule waits for no standby (<c>IsAlone</c>), or a
+    /// standby that it waits for is streaming.
+    /// </summary>
     public bool IsAcknowledging =>
         IsPrimary && (_effectiveRule.IsAlone || AwaitedStandbys.Any(each => each.IsStreaming));
 
@@ -195,9 +204,11 @@ internal sealed class SimPostgresServer(
 
     private long OldestRetainedWrite => Math.Max(_oldestWrite, (Wal?.End ?? 0) - SlotRetainedWrites);
 
+    /// <summary>Builds the report: the state of the data, plus the running job and the server's settings.</summary>
     public LocalCopy BuildReport() => BuildDataReport() with
     {
         Version = version, StartedIn = _startRound, Job = Worker.Job == CopyJob.None ? _storedReport.Job : Worker.Job,
+        // MODEL: HasSettings means that the database has rows in unlogged tables. Only such a database resumes.
         CanResume =
             IsDown && _wasStoppedCleanlyAsPrimary && Wal is not null && !IsIncomplete && replication.HasSettings,
         Facts = AcceptsSessions && replication.HasSettings
@@ -212,6 +223,7 @@ internal sealed class SimPostgresServer(
         // An upgrade converts the data of the old version, which this node must hold as the last primary.
         var oldServer = procedure.From is { } from ? replication.GetOrAddServer(node, from.Version) : null;
         Stop(isClean: false);
+        // This is null unless the old copy on this node is the one that the cluster has recorded as the primary.
         var lastPrimaryWal = oldServer?.Name == record.Primary ? oldServer?.Wal : null;
         Worker.BeginJob(record, procedure, (Wal, _storedReport), RetainedWal, lastPrimaryWal);
         Wal = null;
@@ -231,6 +243,7 @@ internal sealed class SimPostgresServer(
                select range.CompleteSegments,
         ]);
 
+    /// <summary>Ends a restore or an upgrade by making its result the data of this copy, under a new id.</summary>
     public void AdoptNewData()
     {
         var (wal, id) = Worker.AdoptNewData(node);
@@ -239,6 +252,7 @@ internal sealed class SimPostgresServer(
         InstallData(wal);
     }
 
+    /// <summary>Undoes <see cref="BeginReplacement"/>.</summary>
     public void RestoreSetAsideData() => (Wal, _storedReport) = Worker.RestoreSetAsideData();
 
     /// <summary>Restarts a cleanly stopped primary on its own timeline, without a promotion.</summary>
@@ -246,15 +260,20 @@ internal sealed class SimPostgresServer(
     {
         if (Wal is not { } wal || !IsDown || !_wasStoppedCleanlyAsPrimary || IsIncomplete)
             throw new InvariantViolation("a copy resumes that was not stopped cleanly as a primary");
+
+        // If another copy has more WAL on this timeline, new writes here would fork the history.
         var hasOtherCopyContinued =
             replication.Servers.Any(each => each.Wal?.Timeline == wal.Timeline && each.Wal?.End > wal.End);
         if (hasOtherCopyContinued) replication.ReportFork(node);
         _wasStoppedCleanlyAsPrimary = false;
+
+        // As a primary, the server now runs with the configured, lower max_connections.
         _hasRaisedLimit = false;
         replication.IsLimitLowered = true;
         return BecomePrimary(wal, rule);
     }
 
+    /// <summary>Begins a job that fetches WAL from the archive.</summary>
     public void BeginFetch()
     {
         _storedReport = _storedReport with { Job = CopyJob.Fetch };
@@ -325,12 +344,14 @@ internal sealed class SimPostgresServer(
     }
 
     /// <summary>
-    /// Starts the server as a standby. For <paramref name="round"/>, see <see cref="LocalCopy.StartedIn"/>.
+    /// Starts the server as a standby. <paramref name="round"/> identifies the stage of the current procedure, and is
+    /// zero outside a procedure.
     /// </summary>
     public void Start(ulong round)
     {
         _startRound = round;
         _wasStoppedCleanlyAsPrimary = false;
+        // If the configuration lowers max_connections, a standby keeps the higher value until a primary has lowered it.
         _hasRaisedLimit = replication.LowersLimit && !replication.IsLimitLowered;
         Invariant.That(Wal is not null && _storedReport.Server == ServerState.Down);
         Detach();
@@ -351,6 +372,8 @@ internal sealed class SimPostgresServer(
             standby.Wal = Wal;
             standby._streamTimesOutAtMs = 0;
         }
+
+        // A primary that stops cleanly has written a checkpoint. Any other server has WAL to replay at its next start.
         if (_storedReport.Server != ServerState.Down)
             _unreplayedWrites = isClean && IsPrimary ? 0 : random.Between(0, 2000);
         // Detach below tells the source that this standby is gone. After an unclean stop the source must not learn
@@ -363,6 +386,7 @@ internal sealed class SimPostgresServer(
         _storedReport = _storedReport with { Server = ServerState.Down, Rule = null, Barrier = null };
         _targetTimeline = null;
         RemoveFault(DatabaseFault.ReplayHangs);
+
         // Data that was replayed with gaps is unusable from now on.
         if (!_hasReplayedWithoutTablespace) return;
         Wal = null;
@@ -371,6 +395,7 @@ internal sealed class SimPostgresServer(
         replication.OnDataLost();
     }
 
+    /// <summary>Makes this server a standby of another node, behind which it stays by a random lag.</summary>
     public void Follow(NodeId upstream)
     {
         Detach();
@@ -378,6 +403,7 @@ internal sealed class SimPostgresServer(
         _lagWrites = random.Between(1, 30);
     }
 
+    /// <summary>Disconnects the server from its upstream, and cancels any job.</summary>
     public void Detach()
     {
         _streamingSource?._walSenders.Remove(node.Index);
@@ -444,7 +470,8 @@ internal sealed class SimPostgresServer(
         _hasFetchFailed = false;
         _streamTimesOutAtMs = Now + StreamTimeoutMs;
         // The primary counts the standby as streaming only once it has nearly caught up.
-        if (source.IsPrimary && ownWal.End + SlotRetainedWrites / 10 >= sourceWal.End)
+        var hasNearlyCaughtUp = ownWal.End + SlotRetainedWrites / 10 >= sourceWal.End;
+        if (source.IsPrimary && hasNearlyCaughtUp)
             source._walSenders[node.Index] = (new WalStream(Name, ownWal.Position.Lsn), Now);
     }
 
@@ -461,15 +488,27 @@ internal sealed class SimPostgresServer(
             _storedReport = _storedReport with { Server = ServerState.Standby };
         if (!HasFault(DatabaseFault.IgnoresReload)) ReloadSettings();
         Worker.CompleteIfDue();
+        UpdateUpstreamConnection();
+    }
+
+    /// <summary>
+    /// Drops the connection to the upstream, and makes it again if that is still possible. If a job is running, it
+    /// advances that job instead of connecting.
+    /// </summary>
+    private void UpdateUpstreamConnection()
+    {
         var source = _storedReport.Upstream is { } upstream ? FindReachableServer(upstream) : null;
         var previousSource = _streamingSource;
         _streamingSource = null;
         _misledPrimary = null;
         // A server cannot follow another database. A copy without data can use any source.
         if (Wal is { } ownWal && source?.Wal?.Timeline.System != ownWal.Timeline.System) source = null;
+
+        // The check of the upstream learns its history, and whether it still has the WAL that this standby needs.
         if (Link.IsCheckDue)
             Link.EndCheck(source?.Wal is { } wal ? new(wal.History, source.RetainsWalFrom(Wal)) : null);
-        // The server starts a WAL receiver only when replay has run out of WAL.
+
+        // The server starts a WAL receiver only when replay has run out of WAL. An existing stream continues.
         var mayReceive = !IsReplaying || previousSource == source;
         if (IsRepairing) CompleteJobIfDue(source);
         else if (source is not null && Link.MayConnect && mayReceive) Connect(source);
@@ -499,7 +538,8 @@ internal sealed class SimPostgresServer(
         from?.End >= _oldestWrite && from?.End >= Wal?.End - SlotRetainedWrites;
 
     /// <summary>
-    /// Puts a new rule into effect once its delay is over. The barrier is the position from which the rule is in force.
+    /// Puts a new rule into effect once its delay is over. The report's <c>Barrier</c> is the WAL position from which
+    /// the rule is in force, and is null until then.
     /// </summary>
     private void ReloadSettings()
     {
@@ -511,6 +551,10 @@ internal sealed class SimPostgresServer(
         }
     }
 
+    /// <summary>
+    /// Begins to stream from the source, unless this copy's WAL has diverged from the source's, the source is on the
+    /// wrong timeline, or the source no longer has the WAL that this copy needs.
+    /// </summary>
     private void Connect(SimPostgresServer source)
     {
         if (Wal is not { } ownWal || source.Wal is not { } sourceWal) return;
@@ -522,9 +566,8 @@ internal sealed class SimPostgresServer(
             return;
         }
 
-
-        // Once the server has fetched the history of a timeline, it insists on that timeline until it restarts. So it
-        // refuses a source whose WAL continues on another timeline at the point where that one forked off.
+        // Once the server has fetched the history of a timeline, it insists on that timeline until it restarts. The
+        // timeline's Parent is the WAL up to its fork. So the source's first write after the fork must be on it.
         if (_targetTimeline?.Parent is { } fork && sourceWal.UpTo(fork.End + 1).Timeline != _targetTimeline) return;
         _targetTimeline = sourceWal.Timeline;
         if (_targetTimeline.Number > _storedReport.NewestTimeline)

@@ -14,10 +14,14 @@ namespace Ocf.Sim;
 /// A procedure first checks (<see cref="BeginCheck"/>). Then one node sets its data aside and runs the job
 /// (<see cref="BeginJob"/>). Finally it either adopts the new data (<see cref="AdoptNewData"/>), or gets the old data
 /// back (<see cref="RestoreSetAsideData"/>).
+/// <para>A "procedure" is a restore or an upgrade that an operator has requested. WAL is the write-ahead log.</para>
 /// <para>A database's content is modelled by its log, so a <see cref="SimWal"/> stands for a whole database.</para>
 /// </remarks>
 internal sealed class SimProcedureWorker(SimReplication replication, RandomSource random)
 {
+    // One check in CheckFailureOdds fails, and one job in JobFailureOdds.
+    private const int CheckFailureOdds = 20, JobFailureOdds = 6;
+
     // The database that the job has set aside, and the report that described it.
     private (SimWal? Wal, LocalCopy Shown) _setAsideDatabase;
 
@@ -36,7 +40,11 @@ internal sealed class SimProcedureWorker(SimReplication replication, RandomSourc
 
     // The database that the last adoption replaced. A restore that undoes that adoption aims for this state.
     private SimWal? _replacedDatabase;
+
+    // What the last job was asked to do.
     private DatabaseGoal? _goal;
+
+    // When the running check or job ends.
     private long _endsAtMs;
 
     /// <summary>The running job; <c>None</c> during a check, and when nothing runs.</summary>
@@ -96,7 +104,9 @@ internal sealed class SimProcedureWorker(SimReplication replication, RandomSourc
     {
         if (Work is not { Failure: null } work || replication.NowMs < _endsAtMs) return;
         var isCheck = Job == CopyJob.None;
-        var hasFailed = isCheck ? random.Below(20) == 19 : _plannedResult is null || random.Below(6) == 5;
+        var hasFailed = isCheck
+            ? random.Below(CheckFailureOdds) == CheckFailureOdds - 1
+            : _plannedResult is null || random.Below(JobFailureOdds) == JobFailureOdds - 1;
         if (!hasFailed && !isCheck) CompleteReplacement();
         Work = work with { Failure = hasFailed ? "a program has failed" : "" };
         Job = CopyJob.None;
@@ -123,6 +133,7 @@ internal sealed class SimProcedureWorker(SimReplication replication, RandomSourc
     /// <summary>Forgets the new and the set-aside data, because the copy's data is being erased.</summary>
     public void Erase() => Replacement = null;
 
+    /// <summary>Makes the job's completed data the copy's data. Returns its WAL and its id.</summary>
     public (SimWal Wal, ulong Id) AdoptNewData(NodeId node)
     {
         if (Replacement is not { Id: not 0 and var id } || _plannedResult is not var (wal, source))
@@ -134,6 +145,7 @@ internal sealed class SimProcedureWorker(SimReplication replication, RandomSourc
         return (wal, id);
     }
 
+    /// <summary>Abandons the new data, and returns the database that the job had set aside.</summary>
     public (SimWal? Wal, LocalCopy Shown) RestoreSetAsideData()
     {
         Replacement = null;
@@ -158,6 +170,7 @@ internal sealed class SimProcedureWorker(SimReplication replication, RandomSourc
     private (SimWal Wal, SimWal Source)? PlanRestore(DatabaseRecord record, DatabaseGoal goal)
     {
         if (FindTarget(record, goal) is not { } target) return null;
+        // Like PostgreSQL, the restored database continues on a new timeline that branches off at the target.
         var timeline = new SimTimeline(target.Timeline.System, record.Timeline + 1, target);
         return (new SimWal(timeline, target.End + 1), target);
     }
@@ -165,6 +178,7 @@ internal sealed class SimProcedureWorker(SimReplication replication, RandomSourc
     /// <summary>Returns the WAL of the upgraded data and of its source; null if the upgrade cannot succeed.</summary>
     private (SimWal Wal, SimWal Source)? PlanUpgrade(DatabaseRecord record, SimWal? lastPrimaryWal)
     {
+        // An upgrade needs the last primary's data on the current timeline. It creates a new database on timeline 1.
         if (lastPrimaryWal is not { } source || source.Timeline.Number != record.Timeline) return null;
         var timeline = new SimTimeline(replication.NextId(), number: 1, parent: null);
         return (new SimWal(timeline, source.End), source);
@@ -177,6 +191,8 @@ internal sealed class SimProcedureWorker(SimReplication replication, RandomSourc
     private SimWal? FindTarget(DatabaseRecord record, DatabaseGoal goal)
     {
         SimWal? requestedWal;
+        // An undo aims for the database that the last restore replaced, a restore of all WAL for the newest state of
+        // the present database, and any other restore for a point in time.
         if (goal.UndoesRestore && record.Restored is { } lastRestore)
             requestedWal = replication.Archive
                 .FindLatest(lastRestore.FormerSystem, lastRestore.Procedure.FormerEnd.Timeline, _replacedDatabase);

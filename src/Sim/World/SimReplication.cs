@@ -19,7 +19,7 @@ internal sealed class SimReplication : IDatabaseTruth
     private readonly RandomSource[] _random;
     private readonly List<DatabaseFault>[] _faults;
 
-    // Each major version has its own data directory.
+    // A node has one server for each major version that it has used, because each version has its own data directory.
     private readonly List<SimPostgresServer> _serversOfAllVersions = [];
     private readonly HashSet<ulong> _finishedProcedureIds = [];
     private readonly int _resource;
@@ -46,11 +46,14 @@ internal sealed class SimReplication : IDatabaseTruth
         LowersLimit = settings?.Contains("max_connections") == true;
     }
 
-    /// <summary>MODEL: a database with the parameter <c>settings</c> has rows in unlogged tables.</summary>
+    /// <summary>
+    /// Whether the resource has the parameter <c>settings</c>. MODEL: such a database has rows in unlogged tables.
+    /// </summary>
     public bool HasSettings { get; }
 
     /// <summary>
-    /// MODEL: a database whose settings include <c>max_connections</c> was created with a higher value.
+    /// Whether the parameter <c>settings</c> sets <c>max_connections</c>. MODEL: the database was created with a higher
+    /// value, so the setting lowers the limit.
     /// </summary>
     public bool LowersLimit { get; }
 
@@ -60,8 +63,9 @@ internal sealed class SimReplication : IDatabaseTruth
     public int CompletedProcedureCount => _finishedProcedureIds.Count;
 
     /// <summary>
-    /// The nodes that take part in the unfinished procedure, such as a restore, as the primary knows it. Empty if there
-    /// is none, or if it waits for an operator in the stage <c>Ready</c>.
+    /// The nodes that take part in the unfinished procedure, as the primary knows it. A procedure is an operation in
+    /// several stages that an operator has ordered, such as a restore. Empty if there is none, or if it waits for the
+    /// operator in the stage <c>Ready</c>.
     /// </summary>
     public NodeSet NodesInOpenProcedure
     {
@@ -87,12 +91,15 @@ internal sealed class SimReplication : IDatabaseTruth
     /// <summary>The primaries that acknowledge commits.</summary>
     public NodeSet Acknowledging { get; private set; }
 
+    /// <summary>The standbys that receive WAL from a primary, and have caught up.</summary>
     public NodeSet Streaming { get; private set; }
 
+    /// <summary>The nodes whose data is being rewound, or copied from the primary.</summary>
     public NodeSet Repairing { get; private set; }
 
     public NodeSet OnFullDisks => NodeSet.FirstNodes(Servers.Length).Where(node => Servers[node.Index].IsDiskFull);
 
+    /// <summary>Whether some copy has an injected fault other than refused sessions or failed archiving.</summary>
     public bool IsBroken => Array.Exists(Servers, each => each.IsBroken);
 
     /// <summary>
@@ -112,8 +119,8 @@ internal sealed class SimReplication : IDatabaseTruth
                 var keeper = Keepers[node.Index];
                 if (keeper.IsEligible(running)) return true;
                 var allCopiesAreRunning = (running & keeper.Members).Contains(allowedNodes);
-                var areAllAvailable = !_hasLostData && allCopiesAreRunning;
-                return areAllAvailable && Writes.LastPrimary == node;
+                var isAllDataAvailable = !_hasLostData && allCopiesAreRunning;
+                return isAllDataAvailable && Writes.LastPrimary == node;
             });
         }
     }
@@ -137,7 +144,7 @@ internal sealed class SimReplication : IDatabaseTruth
         Servers[node.Index] = GetOrAddServer(node, int.TryParse(versionText, out var version) ? version : FirstVersion);
     }
 
-    /// <summary>A keeper sees a new stage of the procedure.</summary>
+    /// <summary>Called when a keeper sees a new stage of the procedure. Counts the procedure once it is done.</summary>
     public void OnProcedureStageSeen(DatabaseProcedure procedure)
     {
         var isNewlyFinished = procedure.Stage == DatabaseStage.Done && _finishedProcedureIds.Add(procedure.Id);
@@ -179,6 +186,7 @@ internal sealed class SimReplication : IDatabaseTruth
         OnDataLost();
     }
 
+    /// <summary>Records a loss of data, and stops expecting the writes that survive in no copy's WAL.</summary>
     public void OnDataLost()
     {
         Writes.OnErased([.. _serversOfAllVersions.SelectMany(each => each.Worker.SetAsideWals.Append(each.Wal))]);
@@ -241,8 +249,10 @@ internal sealed class SimReplication : IDatabaseTruth
     /// </summary>
     private void RecordAcknowledgedWrites(SimPostgresServer primary, SimKeeper keeper)
     {
-        if (primary.Wal?.UpTo(primary.LastAcknowledgedWrite) is { } wal && wal.Timeline == primary.Wal?.Timeline)
-            Writes.Add(wal, protectedEnd: keeper.Settings?.Mode == ReplicationMode.Async ? 0 : wal.End);
+        var acknowledgedWal = primary.Wal?.UpTo(primary.LastAcknowledgedWrite);
+        if (acknowledgedWal is not { } wal || wal.Timeline != primary.Wal?.Timeline) return;
+        var isAsynchronous = keeper.Settings?.Mode == ReplicationMode.Async;
+        Writes.Add(wal, protectedEnd: isAsynchronous ? 0 : wal.End);
     }
 
     private bool IsAwake(NodeId node) => !_world.Nodes[node.Index].IsSuspended;

@@ -5,9 +5,13 @@ using Ocf.Resources;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Simulates the process of a resource that one incarnation of a node monitors without calling its agent. MODEL: the
-/// process sends two heartbeats per heartbeat limit, and the kernel reports its exit immediately.
+/// Simulates a resource's process, for a node that monitors the process without calling the resource's agent. The node
+/// may watch for the process to exit (<c>Watch.IsPassive</c>), or expect a heartbeat from it within each
+/// <c>Watch.HeartbeatLimit</c>. An instance of this class serves one incarnation of the node.
 /// </summary>
+/// <remarks>
+/// MODEL: the process sends two heartbeats per heartbeat limit, and the kernel reports its exit immediately.
+/// </remarks>
 internal sealed class SimResourceProcess(World world, SimNode node, Resource resource) : IWorldPart
 {
     private readonly int _incarnation = node.IncarnationCount;
@@ -18,9 +22,11 @@ internal sealed class SimResourceProcess(World world, SimNode node, Resource res
 
     public NodeId? Owner => node.Id;
 
+    /// <summary>Whether the resource is monitored in one of the two ways that this class simulates.</summary>
     public static bool IsNeeded(Resource resource) =>
         resource.Watch.IsPassive || resource.Watch.HeartbeatLimit > TimeSpan.Zero;
 
+    /// <summary>Follows the effect of an agent call, which may have started or ended the process.</summary>
     public void OnAgentEnded(AgentCall call, AgentReply reply)
     {
         if (!world.Truth.IsPresent(resource.Index, node.Id))
@@ -30,6 +36,7 @@ internal sealed class SimResourceProcess(World world, SimNode node, Resource res
         }
 
         if (AgentVerdict.LeavesRunning(call.Action, reply)) _lastCallId = call.Id;
+        // Send the first heartbeat now. HandleEvent ignores its argument, and schedules the following heartbeats.
         if (!_isSendingHeartbeats && resource.Watch.HeartbeatLimit > TimeSpan.Zero) HandleEvent(default);
     }
 

@@ -7,10 +7,14 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Simulates another site of one ticket, or a copy of this site, as one process around the real
-/// <see cref="TicketClient"/>. MODEL: it behaves as badly as the assumptions allow. It starts its resources at once,
-/// needs all of <c>acquire-after</c> to stop them after its lease has expired, and has the slowest permitted clock.
+/// Simulates a site that competes with the simulated cluster for one ticket. It is either another site, or a duplicate
+/// of the simulated cluster that uses the same name. The whole site is one process around the real
+/// <see cref="TicketClient"/>.
 /// </summary>
+/// <remarks>
+/// MODEL: the rival behaves as badly as the assumptions allow. It starts its resources at once, needs all of
+/// <c>acquire-after</c> to stop them after its lease has expired, and has the slowest permitted clock.
+/// </remarks>
 internal sealed class SimRivalSite(World world, string name, ArbitratedTicket ticket) : IControllableRivalSite
 {
     private const int MaxAttempts = 30;
@@ -19,7 +23,7 @@ internal sealed class SimRivalSite(World world, string name, ArbitratedTicket ti
     private readonly NodeClock _clock = new(offsetTicks: 0, driftPpm: -90_000);
     private readonly List<OtherSiteAction> _faults = [];
 
-    // The pending commands by which the site takes the ticket. Each item says whether it is a grant or a revocation.
+    // The queue of operator commands that move the ticket to this site: true is a grant, and false a revocation.
     private readonly Queue<bool> _pendingIsGrant = new();
     private TicketClient _client = NewClient(world, name, ticket);
 
@@ -48,15 +52,16 @@ internal sealed class SimRivalSite(World world, string name, ArbitratedTicket ti
     public bool IsCandidate => _faults.Count == 0 && _client.Term.IsGrant && _client.Answers.Count >= ticket.Majority;
 
     /// <summary>
-    /// The site that has yet to release a lease of an earlier grant. Null if an arbiter has already leased the ticket
-    /// under the current grant (the current "term").
+    /// The holder that the arbiters name, while that holder has yet to release a lease of an earlier grant. Null once
+    /// an arbiter has leased the ticket under the current grant, which <c>_client.Term</c> identifies.
     /// </summary>
     public string? AwaitedSite => _client.Answers.Any(each => each.HeldIn == _client.Term) ? null : _client.Holder;
 
     private Instant Now => new(_clock.Read(world.Simulation.Now));
 
     /// <summary>
-    /// Makes the site take the ticket, lose its arbiters, or crash. Returns an action that ends a fault.
+    /// Makes the site acquire the ticket, lose its arbiters, or crash. The last two are faults, which last until the
+    /// caller invokes the returned action.
     /// </summary>
     public Action Perform(OtherSiteAction act)
     {
@@ -119,13 +124,16 @@ internal sealed class SimRivalSite(World world, string name, ArbitratedTicket ti
     }
 
     /// <summary>
-    /// Creates the client. A copy of this site sends a random id (the lessee), by which arbiters tell it from the
-    /// original with the same name. Other sites send none (zero), like release 0.2.0.
+    /// Creates the client. A duplicate of the simulated cluster sends a random id, so that arbiters can distinguish it
+    /// from the original, which has the same name. Other sites send zero, meaning no id, as release 0.2.0 does.
     /// </summary>
     private static TicketClient NewClient(World world, string name, ArbitratedTicket ticket) =>
         new(name, ticket, name == world.Configuration.Name ? world.Witnesses.NewIdentity() : 0);
 
-    /// <summary>The operator repeats a command at each poll until it is done.</summary>
+    /// <summary>
+    /// Plays the site's operator, who runs the pending commands in order. A failed command is repeated at each poll,
+    /// and is dropped after <see cref="MaxAttempts"/> attempts.
+    /// </summary>
     private void AdvanceCommands()
     {
         // The first attempt begins at once, and a retry at the next poll. TicketChange.Advance returns null until the
@@ -144,6 +152,10 @@ internal sealed class SimRivalSite(World world, string name, ArbitratedTicket ti
         AdvanceCommands();
     }
 
+    /// <summary>
+    /// Simulates one call to an arbiter, with network delays and the arbiter's faults. The client receives either the
+    /// reply or the timeout, whichever comes first.
+    /// </summary>
     private void CallArbiter(ArbiterCall call)
     {
         var witnesses = world.Witnesses;

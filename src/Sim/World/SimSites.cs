@@ -20,20 +20,24 @@ internal sealed class SimSites : ITicketTruth
     {
         _world = world;
 
-        // The world of a second cluster uses the arbiters and the rival sites of the first world.
+        // This world may be that of a second simulated cluster. It then shares the arbiters and the rival sites of the
+        // first world, which has set them up already.
         if (world.Options.SharedArbiters is not null) return;
         OtherCluster = world.Options.CreateOtherCluster?.Invoke(world);
         foreach (var (ticketIndex, ticket) in world.Configuration.ArbitratedTickets.Index())
         {
+            // Preload each arbiter with a record of the ticket, as neither granted nor held.
             var record = new TicketRecord(
                 (ulong)ticketIndex, ticket.Id, [.. ticket.Sites.Order(StringComparer.Ordinal)], ticket.Arbiters.Count,
                 TicketTerm.None, Holder: "", TicketTerm.None, TimeSpan.Zero, IsQuarantined: false);
             foreach (var arbiter in ticket.Arbiters) world.Witnesses.GetArbiter(arbiter.Host).Preload(record);
+            // Every other site of the ticket is a rival: either the second cluster, or a simplified model.
             foreach (var site in ticket.Sites.Where(each => each != world.Configuration.Name))
                 _rivals.Add(
                     site == OtherCluster?.Name ? OtherCluster.RivalFor(ticket) : new SimRivalSite(world, site, ticket));
         }
 
+        // Start the rivals. Advance makes a simplified site poll the arbiters and set its first timer.
         foreach (var rivalSite in _rivals.OfType<SimRivalSite>()) rivalSite.Advance();
         OtherCluster?.Start();
     }
@@ -48,6 +52,7 @@ internal sealed class SimSites : ITicketTruth
     /// </summary>
     public bool IsAnyClockSlow => _world.Nodes.Any(node => node.IsRunning && IsClockSlow(node));
 
+    /// <summary>Returns the nodes of this site that run a daemon which currently holds the ticket's lease.</summary>
     public NodeSet GetHolders(string ticket) => _world.Configuration.AllNodes.Where(
         id => _world.Nodes[id.Index] is { Stack: { } stack } node && stack.Of<TicketKeeper>().Holds(ticket, node.Now));
 
@@ -57,16 +62,20 @@ internal sealed class SimSites : ITicketTruth
     /// </summary>
     public bool CanAcquire(ArbitratedTicket ticket, NodeId node)
     {
-        // Collect the terms of the arbiters that the node reaches. OfType drops a shared arbiter that has a fault.
+        // Collect the terms of the arbiters that the node reaches. A shared arbiter that has a fault gives null, which
+        // OfType drops.
         var terms = (
             from host in ticket.Arbiters.Select(each => each.Host)
             where _world.Witnesses.GetArbiter(host).IsAvailableTo(node)
             select _world.Options.SharedArbiters is { } shared
                 ? shared.TermOf(host, ticket.Id)
                 : _world.Witnesses.GetArbiter(host).TermOf(ticket.Id)).OfType<TicketTerm>().ToList();
-        return terms.Count >= ticket.Majority && terms.Aggregate((first, second) => first.MaxWith(second)).IsGrant;
+        if (terms.Count < ticket.Majority) return false;
+        var newestTerm = terms.Aggregate((first, second) => first.MaxWith(second));
+        return newestTerm.IsGrant;
     }
 
+    /// <summary>The time since which the node's daemon has been healthy; null if it is not healthy now.</summary>
     public long? ResponsiveSince(NodeId node) =>
         _world.Truth.Machines[node.Index] is { IsDaemonHealthy: true } machine ? machine.DaemonHealthChangedAt : null;
 

@@ -34,6 +34,7 @@ internal sealed class SimUpstreamLink(SimReplication replication, RandomSource r
 
     public bool IsChecking { get; private set; }
 
+    /// <summary>Whether the running check has used up its simulated duration, and so should be ended.</summary>
     public bool IsCheckDue => IsChecking && Now >= _checkEndsAtMs;
 
     public bool MayConnect => IsAttached && _isSettingLoaded;
@@ -42,6 +43,7 @@ internal sealed class SimUpstreamLink(SimReplication replication, RandomSource r
 
     private long Now => replication.NowMs;
 
+    /// <summary>Describes the state of the link for the standby's status report.</summary>
     /// <param name="activeAtMs">When the standby last streamed or replayed.</param>
     public CopyDetails BuildDetails(long activeAtMs) => new()
     {

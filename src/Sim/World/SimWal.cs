@@ -2,8 +2,13 @@ using Ocf.Resources;
 
 namespace Ocf.Sim;
 
-/// <summary>The WAL that one primary has written. As in PostgreSQL, two timelines can have the same number.</summary>
-/// <param name="parent">The WAL that it continues; null for a new database.</param>
+/// <summary>
+/// One simulated PostgreSQL timeline: the part of the write-ahead log (WAL) that one primary has written. As in
+/// PostgreSQL, two timelines can have the same number, so they are compared by reference.
+/// </summary>
+/// <param name="system">The system identifier of the database.</param>
+/// <param name="number">The number of the timeline.</param>
+/// <param name="parent">The WAL that this timeline continues; null for a new database.</param>
 internal sealed class SimTimeline(ulong system, int number, SimWal? parent)
 {
     public ulong System => system;
@@ -12,6 +17,7 @@ internal sealed class SimTimeline(ulong system, int number, SimWal? parent)
 
     public SimWal? Parent => parent;
 
+    /// <summary>The positions at which the earlier timelines end, oldest first.</summary>
     public IReadOnlyList<WalPosition> Forks { get; } = parent?.History.Ends ?? [];
 }
 
@@ -26,6 +32,7 @@ internal readonly record struct SimWal(SimTimeline Timeline, long End)
 
     public TimelineHistory History => new([.. Timeline.Forks, Position]);
 
+    /// <summary>Returns the WAL cut off after <paramref name="end"/> writes, perhaps on an earlier timeline.</summary>
     public SimWal UpTo(long end) => Timeline.Parent is { } parent && end <= parent.End
         ? parent.UpTo(end)
         : this with { End = Math.Clamp(end, 0, End) };
@@ -33,6 +40,7 @@ internal readonly record struct SimWal(SimTimeline Timeline, long End)
     /// <summary>Returns the number of writes that the two WALs have in common.</summary>
     public long CommonPrefixLength(SimWal? other)
     {
+        // Find the newest timeline that both WALs pass through. They agree until the first of them leaves it.
         for (SimWal? ownAncestor = this; ownAncestor is { } left; ownAncestor = left.Timeline.Parent)
         for (var otherAncestor = other; otherAncestor is { } right; otherAncestor = right.Timeline.Parent)
             if (left.Timeline == right.Timeline)

@@ -15,6 +15,7 @@ internal sealed class SimWitnessPort(World world, SimNode node) : IWitnesses
         var witnesses = world.Witnesses;
         switch (call)
         {
+            // Several simulated clusters (sites) may share the arbiters that lease their tickets.
             case ArbiterCall { Request: TicketRequest } request when world.Options.SharedArbiters is { } shared:
                 shared.CallArbiter(request, CreateExchange(new ArbiterReply(call.Id, Answer: null, TimeoutReason)));
                 break;
@@ -28,7 +29,9 @@ internal sealed class SimWitnessPort(World world, SimNode node) : IWitnesses
                         request, CreateExchange(new QuorumDiskReply(call.Id, Identity: 0, Sectors: [], TimeoutReason)));
                 break;
             default:
+                // The remaining kind of call runs the node's heuristics, which take 2 to 50 ms.
                 Invariant.That(call is HeuristicsCall);
+                // The fault text is empty if the heuristics succeed.
                 var fault = witnesses.FailsHeuristics(node.Id) ? "a command has exited with 1" : "";
                 var duration = witnesses.RandomSource.Between(2, 50) * TimeSpan.TicksPerMillisecond;
 
@@ -97,6 +100,10 @@ internal sealed class WitnessExchange(World world, SimNode node, int component, 
         world.Witnesses.Schedule(TicksUntilDeadline, () => SendReply(delay: 0, timeoutReply));
     }
 
+    /// <summary>
+    /// Delivers the reply after <paramref name="delay"/> ticks. If it would arrive after the deadline, the node gets
+    /// the timeout reply at the deadline instead. Only the first reply counts.
+    /// </summary>
     public void SendReply(long delay, Reply reply)
     {
         if (_isReplied) return;

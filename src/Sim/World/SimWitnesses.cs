@@ -8,6 +8,11 @@ namespace Ocf.Sim;
 /// <summary>
 /// Holds the simulated arbiters and quorum disks of a world, each created on first use, and their faults.
 /// </summary>
+/// <remarks>
+/// Scenarios can confront a witness with two kinds of impostor. A "clone" is a duplicate of one node that runs beside
+/// the original; it has nothing to do with clone resources. A "copy" is a second cluster, restored from this one's
+/// backup, that uses the same witness.
+/// </remarks>
 internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
 {
     private static readonly SpanDistribution Latency =
@@ -23,7 +28,7 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
     /// <summary>When a witness's fault last began or ended; -1 if there has been none.</summary>
     public long LastFaultChangeAt { get; private set; } = -1;
 
-    /// <summary>When a witness's store was last lost; -1 if none was.</summary>
+    /// <summary>When a witness's store was last lost, by a wipe or to a copy; -1 if none was.</summary>
     public long WipedAt { get; private set; } = -1;
 
     /// <summary>The votes that witnesses have given, each to one view.</summary>

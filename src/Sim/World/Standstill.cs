@@ -9,12 +9,15 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed record Standstill(TimeSpan At, IReadOnlyList<NodeWaits> Nodes)
 {
+    // The facts about the machine that the status needs. A simulated machine has nothing to report.
     private static readonly MachineFacts Machine = new("simulated", Missing: [], Refused: []);
 
     /// <summary>Reads the status of each node between two events, as <c>ocf status</c> would there.</summary>
     public static Standstill Capture(World world)
     {
         List<NodeWaits> nodes = [.. world.Nodes.Select(node => ReadNodeWaits(world, node))];
+
+        // A run with several sites has a second cluster, with its own simulation. Include its nodes too.
         if (world.Sites?.OtherCluster is { } other)
         {
             other.World.Simulation.AdvanceTimeTo(world.Simulation.Now);
@@ -43,6 +46,7 @@ internal sealed record Standstill(TimeSpan At, IReadOnlyList<NodeWaits> Nodes)
         }
     }
 
+    /// <summary>Describes one node. Only a node that runs a resource manager reports waits.</summary>
     private static NodeWaits ReadNodeWaits(World world, SimNode node)
     {
         var name = world.Configuration.NameOf(node.Id);
@@ -51,15 +55,18 @@ internal sealed record Standstill(TimeSpan At, IReadOnlyList<NodeWaits> Nodes)
         var frozenPrefix = node.IsFrozen ? "is frozen, and " : "";
         string[] warnings = [.. stack.Status.SelectMany(section => section.Warnings)];
 
-        if (!node.HasManager
-            || StatusBuilder.Read(new HostFacts(stack, node.Date, Machine), node.Now).Details is not { } status)
-            return new(name, $"{frozenPrefix}runs", Waits: [], warnings);
-        var fencing = status.Fencing.Where(line => line.Outcome == FenceLine.Pending)
+        var status = node.HasManager
+            ? StatusBuilder.Read(new HostFacts(stack, node.Date, Machine), node.Now).Details
+            : null;
+        if (status is null) return new(name, $"{frozenPrefix}runs", Waits: [], warnings);
+
+        var state = frozenPrefix + DescribeView(world, status);
+        var reportedWaits = status.Waits.Select(wait => $"{wait.Subject}: {wait.Reason}");
+        var fencingWaits = status.Fencing.Where(line => line.Outcome == FenceLine.Pending)
             .Select(line => $"the fencing of {line.Target}{(line.Text == "" ? "" : $" ({line.Text})")}");
-        return new(
-            name, frozenPrefix + DescribeView(world, status),
-            [.. status.Waits.Select(wait => $"{wait.Subject}: {wait.Reason}"), .. fencing],
-            [.. warnings, .. status.Mismatches, .. status.Concerns]) { Obstacles = status.Waits };
+        string[] waits = [.. reportedWaits, .. fencingWaits];
+        string[] allWarnings = [.. warnings, .. status.Mismatches, .. status.Concerns];
+        return new(name, state, waits, allWarnings) { Obstacles = status.Waits };
     }
 
     private static string DescribeView(World world, StatusDetails status)
@@ -72,12 +79,12 @@ internal sealed record Standstill(TimeSpan At, IReadOnlyList<NodeWaits> Nodes)
 }
 
 /// <summary>What one node is waiting for, with its state and its warnings.</summary>
-/// <param name="State">Text that continues a sentence after the node's name, as each warning does.</param>
+/// <param name="State">Text that follows the node's name in a sentence, such as "has no power".</param>
 internal sealed record NodeWaits(
     string Node, string State, IReadOnlyList<string> Waits, IReadOnlyList<string> Warnings)
 {
     /// <summary>
-    /// The waits in structured form, as in the status. A report that was read from a file has only their text.
+    /// The entries of <c>Waits</c> that came from the status, as objects. Empty if this record was read from a file.
     /// </summary>
     public IReadOnlyList<WaitSummary> Obstacles { get; init; } = [];
 }

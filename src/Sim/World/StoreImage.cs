@@ -4,16 +4,17 @@ using Ocf.Kernel;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Models the contents of one node's disk and how the store recovers them. The rules match the real store byte for
-/// byte, and a test compares the two. The disk holds a snapshot, followed by a journal of numbered batches with
-/// checksums. At startup, the valid batches at the start of the journal are used. Everything from the first invalid
-/// batch on is considered torn by the crash, and is truncated. But if that batch was written completely, or a valid
-/// batch with a higher number follows it, the disk has lost data that it had confirmed, and the store refuses to open.
-/// It also refuses if the numbers are not consecutive.
+/// Models the contents of one simulated node's disk, and how the store recovers them after a crash. The rules match
+/// the real store byte for byte, and a test compares the two.
 /// </summary>
 /// <remarks>
-/// Here each change is its own batch, while the real store combines all changes that wait for the same sync. A crash
-/// keeps all or nothing of a real batch, so the simulation is the harsher of the two.
+/// The disk holds a snapshot, followed by a journal of numbered batches with checksums. At startup, the intact batches
+/// at the start of the journal are used. The rest is considered torn by the crash, and is truncated. If the damage
+/// cannot come from a crash, the disk has lost confirmed data, and <see cref="Open"/> refuses to open the store.
+/// <para>
+/// Here each change is its own batch, which messages call a record. The real store combines all changes that wait for
+/// the same sync, and a crash keeps all or nothing of such a batch, so the simulation is the harsher of the two.
+/// </para>
 /// </remarks>
 internal sealed class StoreImage
 {
@@ -92,7 +93,7 @@ internal sealed class StoreImage
         {
             if (_isHeaderBad) return true;
             for (var i = 0; i < _journal.Count; i++)
-                if (_journal[i].StoredNumber != _lastCompactedBatch + i + 1)
+                if (_journal[i].StoredNumber != GetExpectedNumber(i))
                     return true;
             return false;
         }
@@ -102,32 +103,50 @@ internal sealed class StoreImage
     public StoreOpenResult Open()
     {
         if (_isHeaderBad) return StoreOpenResult.Refuse("the header's checksum is wrong");
+
+        // The intact batches at the start of the journal must have consecutive numbers.
         var validCount = 0;
-        for (; validCount < _journal.Count && _journal[validCount].StoredNumber > Slot.Unwritten; validCount++)
-            if (_journal[validCount].StoredNumber != _lastCompactedBatch + validCount + 1)
-                return StoreOpenResult.Refuse(
-                    $"record {_journal[validCount].StoredNumber} follows record {_lastCompactedBatch + validCount}: a "
-                    + $"part of the store is missing");
-        for (var laterPosition = validCount; laterPosition < _journal.Count; laterPosition++)
-            if (_journal[laterPosition].StoredNumber > _lastCompactedBatch + validCount)
-                return StoreOpenResult.Refuse(
-                    $"record {_lastCompactedBatch + validCount + 1} is lost, but record "
-                    + $"{_journal[laterPosition].StoredNumber} is whole");
-        if (validCount < _journal.Count && _journal[validCount].StoredNumber == Slot.Corrupted)
-            return StoreOpenResult.Refuse(
-                $"record {_lastCompactedBatch + validCount + 1} was written whole, but its checksum is wrong");
-        var torn = _journal.Count - validCount;
-        for (var i = validCount; i < _journal.Count; i++) JournalBytes -= BatchHeaderLength + _journal[i].Change.Length;
-        if (torn > 0)
+        while (validCount < _journal.Count && _journal[validCount].IsIntact)
         {
-            _journal.RemoveRange(validCount, torn);
-            _lastBatch = _lastCompactedBatch + validCount;
-            _currentRecords = new StoredRecords(_snapshot);
-            foreach (var slot in _journal) _currentRecords.Apply(slot.Change);
+            var storedNumber = _journal[validCount].StoredNumber;
+            var expectedNumber = GetExpectedNumber(validCount);
+            if (storedNumber != expectedNumber)
+                return StoreOpenResult.Refuse(
+                    $"record {storedNumber} follows record {expectedNumber - 1}: a "
+                    + $"part of the store is missing");
+            validCount++;
         }
 
+        // A crash tears only the end of the journal. A newer batch that is intact proves other damage.
+        var firstInvalidNumber = GetExpectedNumber(validCount);
+        for (var laterPosition = validCount; laterPosition < _journal.Count; laterPosition++)
+            if (_journal[laterPosition].StoredNumber >= firstInvalidNumber)
+                return StoreOpenResult.Refuse(
+                    $"record {firstInvalidNumber} is lost, but record "
+                    + $"{_journal[laterPosition].StoredNumber} is whole");
+
+        // Nor does a crash corrupt a batch that was written completely.
+        if (validCount < _journal.Count && _journal[validCount].StoredNumber == Slot.Corrupted)
+            return StoreOpenResult.Refuse(
+                $"record {firstInvalidNumber} was written whole, but its checksum is wrong");
+
+        var torn = _journal.Count - validCount;
+        if (torn > 0) TruncateJournal(validCount);
         Invariant.That(_lastBatch == _lastCompactedBatch + _journal.Count);
         return new StoreOpenResult([.. _currentRecords.Bytes], torn, Fault: "");
+    }
+
+    /// <summary>Returns the batch number that an undamaged journal has at this position.</summary>
+    private long GetExpectedNumber(int position) => _lastCompactedBatch + position + 1;
+
+    /// <summary>Keeps only the first batches of the journal, and rebuilds the current records from them.</summary>
+    private void TruncateJournal(int validCount)
+    {
+        for (var i = validCount; i < _journal.Count; i++) JournalBytes -= BatchHeaderLength + _journal[i].Change.Length;
+        _journal.RemoveRange(validCount, _journal.Count - validCount);
+        _lastBatch = _lastCompactedBatch + validCount;
+        _currentRecords = new StoredRecords(_snapshot);
+        foreach (var slot in _journal) _currentRecords.Apply(slot.Change);
     }
 
     private void Corrupt(int position, long storedNumber)
@@ -154,6 +173,7 @@ internal sealed class StoreImage
         _isHeaderBad = false;
     }
 
+    /// <summary>One position of the journal.</summary>
     /// <param name="Change">The change that was written for this position, whatever the position holds now.</param>
     /// <param name="StoredNumber">
     /// The batch number that is read at this position, or <see cref="Unwritten"/> (torn or erased), or
@@ -163,6 +183,9 @@ internal sealed class StoreImage
     {
         public const long Unwritten = 0;
         public const long Corrupted = -1;
+
+        /// <summary>Whether a batch can be read here, although it may be one that belongs elsewhere.</summary>
+        public bool IsIntact => StoredNumber > Unwritten;
     }
 }
 

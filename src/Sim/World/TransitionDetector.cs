@@ -10,17 +10,22 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Recognises each <see cref="Transition"/> from the events of a node. It reports only the kinds that a condition has
-/// asked for, because there are thousands of commits, and each evaluation of the conditions costs time and keeps the
-/// run from ending.
+/// Recognises each <see cref="Transition"/> from the events of a node. A transition is a short moment in a protocol,
+/// such as a vote or a commit. A scenario's condition can name one, to inject a fault at exactly that moment.
 /// </summary>
+/// <remarks>
+/// Only the kinds that a condition has asked for are reported. A run has thousands of commits, and each report makes
+/// the simulator evaluate the conditions again, which costs time and keeps the run from ending.
+/// </remarks>
 internal sealed class TransitionDetector(World world)
 {
+    // By kind of transition: the nodes on which it is occurring in this instant.
     private readonly NodeSet[] _nodes = new NodeSet[Transition.All.Count];
 
     // One bit for each kind of transition that a condition has asked for since that kind last occurred.
     private int _requestedKinds;
 
+    /// <summary>Returns the nodes that are in this transition now, and asks for its next occurrence.</summary>
     public NodeSet NodesAt(Transition transition)
     {
         _requestedKinds |= 1 << transition.Index;
@@ -35,6 +40,7 @@ internal sealed class TransitionDetector(World world)
         if ((_requestedKinds & kindBit) == 0) return;
         _requestedKinds &= ~kindBit;
         _nodes[index] += node;
+        // Make the simulator evaluate the scenario's conditions again.
         world.Truth.ChangedAspects |= Aspect.Scenario;
     }
 

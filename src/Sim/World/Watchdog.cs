@@ -7,10 +7,12 @@ namespace Ocf.Sim;
 /// <summary>
 /// Simulates a machine's watchdog, which resets the machine unless it is fed in time, whatever happens to the process
 /// that feeds it. It has its own timer, independent of the node's clock, and pauses only when the whole machine does.
-/// As on Linux, it counts whole seconds, and is also fed when it is opened and when the process that holds it ends. Its
-/// driver handles one call at a time. As on a real node, a feed is never queued, and the first feed after a slow call
-/// is skipped.
 /// </summary>
+/// <remarks>
+/// As on Linux, the watchdog counts whole seconds, and is also fed when it is opened and when the process that holds it
+/// ends. Its driver handles one call at a time. As on a real node, a feed fails instead of waiting behind another call,
+/// and the first feed after a slow call is skipped.
+/// </remarks>
 internal sealed class Watchdog(World world, SimNode node) : IWorldPart
 {
     // The codes of the events that this class schedules.
@@ -48,12 +50,13 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
     /// </summary>
     public void HandleCall(int component, PowerCall call)
     {
-        if (call.Action == PowerAction.KeepOn && _calls.Count > 0)
+        var isFeed = call.Action == PowerAction.KeepOn;
+        if (isFeed && _calls.Count > 0)
         {
             var busy = new PowerReply(call.Id, PowerOutcome.Failed, "its driver has yet to end a request");
             SendReply(component, busy with { IsBusy = true });
         }
-        else if (call.Action == PowerAction.KeepOn && _wasSlow && _lastFeedReply is { } lastFeedReply)
+        else if (isFeed && _wasSlow && _lastFeedReply is { } lastFeedReply)
         {
             _wasSlow = false;
             SendReply(component, lastFeedReply with { Id = call.Id });
@@ -100,6 +103,7 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
             return;
         }
 
+        // A later call or a loss of power has cancelled this expiry or boot.
         if (occurrence.Number != _timerGeneration) return;
         if (occurrence.Code == BootCode)
         {
@@ -114,6 +118,9 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
             .Schedule(TimeSpan.TicksPerMillisecond, new ScheduledEvent(this, BootCode, Number: _timerGeneration));
     }
 
+    /// <summary>
+    /// Starts the first queued call. It succeeds at once, unless an injected driver fault makes it fail or delays it.
+    /// </summary>
     private void StartNextCall()
     {
         var fault = world.FenceDevices.ConsumeDriverFault(node.Id);

@@ -184,6 +184,7 @@ internal sealed class World : IHostObserver
         return index >= 0 ? index : IndexOf(resource.Id);
     }
 
+    /// <summary>Returns the index in <c>Configuration</c> of a resource, which may have been renamed since.</summary>
     public int IndexOf(string resource) =>
         Configuration.FindResource(ResourceAliases.GetOriginalId(resource, Configuration));
 
@@ -247,6 +248,9 @@ internal sealed class World : IHostObserver
     {
         if (raised is PeerMisbehaved misbehaviour) CheckRejectedMessage(node, component, misbehaviour);
         if (raised is UnfencingLearned learned) Nodes[node.Index].FenceAgents.RecordPeerReport(learned.Agent);
+
+        // Pass the progress of operators' commands and of a node's exit to the simulated operators and machines, and
+        // the facts that checkers need to the oracle.
         if (raised is OperatorAnswer answer) Operators.OnAnswered(node, answer);
         else if (raised is RemovalLeaveWanted removal) Operators.OnRemovalLeave(removal.Leave.Node);
         else if (raised is NodesDraining draining) Operators.OnDraining(draining.Nodes);
@@ -254,7 +258,8 @@ internal sealed class World : IHostObserver
         else if (raised is Departing departure) Nodes[node.Index].Departure = departure;
         else if (raised is Groups.GroupPrimaryFormed formed) Exemptions.Quorums.OnGroupPrimary(formed.Primary.Nodes);
         else if (raised is GoodbyeSaid) Nodes[node.Index].IsAboutToExit = true;
-        // LifeOver ends the incarnation. If peers have refused it, Last is the incarnation number that they remember.
+        // LifeOver ends the incarnation, so the daemon restarts. IncarnationRefused is the kind of LifeOver in which
+        // peers have refused the incarnation. Its Last is the incarnation number that those peers remember.
         else if (raised is LifeOver ending)
             Nodes[node.Index].RestartDaemon(ending.Why, (ending as IncarnationRefused)?.Last ?? 0);
         else if (raised is FailureNoticed failure && Nodes[node.Index].Stack is { Context: var context })

@@ -11,7 +11,11 @@ namespace Ocf.Sim;
 /// <summary>
 /// Exposes the ground truth of the simulated world through the interfaces that scenarios, checkers and meters query.
 /// </summary>
-/// <remarks>The members are documented on those interfaces. Comments here add only what a name leaves open.</remarks>
+/// <remarks>
+/// Nearly every member only forwards to a part of the <see cref="World"/>. Its <c>Truth</c> records what really
+/// happened, and <c>Truth.Beliefs</c> what the nodes believe. A node's <c>Stack</c> is the set of its daemon's
+/// components, and is null while the daemon is down. Resources, groups and devices are given by their index.
+/// </remarks>
 internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     : IServiceTruth, ITransitionTruth, IDryRunTruth, IConditionTruth
 {
@@ -59,6 +63,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public IReadOnlyList<RaisedEvent> NewlyRaised => world.Truth.Beliefs.NewlyRaised;
 
+    /// <summary>The clients that hold each exclusive entry of the replicated state, by the entry's key.</summary>
     public IReadOnlyDictionary<string, List<EntryHolder>> Holders => world.Holders;
 
     public bool MayRevokeLate(NodeId node) => world.Truth.MayRevokeLate(node);
@@ -79,6 +84,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public bool HasPendingPill(NodeId node) => world.FenceDevices.HasPendingPill(world.Nodes[node.Index]);
 
+    /// <summary>Whether all fence devices (the power switches) work.</summary>
     public bool AreSwitchesHealthy
     {
         get
@@ -132,6 +138,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public ResourceTruth Resource(int resource) => world.Truth.Resource(resource);
 
+    /// <summary>Returns the state of the resource's promoted role, tracked like a resource of its own.</summary>
     public ResourceTruth Promotion(int resource) => world.Truth.Promotion(resource);
 
     public NodeSet PromotedOn(int resource) => world.Truth.Promotion(resource).ActiveOn;
@@ -140,14 +147,17 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public NodeId? PreviousOwner(int resource) => world.Truth.Resource(resource).PreviousOwner;
 
+    /// <summary>Whether the resource has just become active on a node without a stop by its previous owner.</summary>
     public bool TakeoverNow(int resource) => world.Truth.Resource(resource).TakeoverNow;
 
     public int FailCount(int resource) => world.Truth.Resource(resource).Failures;
 
+    /// <summary>Returns the nodes that have made the transition in the last event.</summary>
     public NodeSet NodesAt(Transition transition) => world.Transitions.NodesAt(transition);
 
     public bool StepDone(int step) => isStepDone(step);
 
+    /// <summary>Returns when the node lost its power, daemon, responsiveness or a link; null if it has all.</summary>
     public TimeSpan? TroubledSince(NodeId node) => world.Truth.TroubledSince(node);
 
     /// <summary>Whether the daemon runs, and no fault impairs it or delays its disk.</summary>
@@ -156,13 +166,16 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     /// <summary>Returns how often the node's disk had been replaced when it ran that incarnation.</summary>
     public int DiskOf(NodeId node, ulong incarnation) => world.Nodes[node.Index].Disk.ReplacementCountIn(incarnation);
 
+    /// <summary>Returns the id of the cluster in the node's store; zero if it has none, or no daemon runs.</summary>
     public ulong GetClusterId(NodeId node) =>
         world.Nodes[node.Index].Stack?.Components.OfType<WitnessClient>().FirstOrDefault()?.StoredState.Cluster?.Id
             ?? 0;
 
+    /// <summary>Whether the node has a sign, outside its data directory, that the cluster has been founded.</summary>
     public bool HasEvidenceOfCluster(NodeId node) =>
         world.Nodes[node.Index].Program is { Evidence.Cluster: not 0 } or { File.Properties.IsFounded: true };
 
+    /// <summary>Returns the newest protocol level of the release that the node last started.</summary>
     public int NewestLevelOf(NodeId node) => world.Nodes[node.Index].Program.RunningLevels.Newest;
 
     /// <summary>Whether the link between the two has no fault at all, in either direction.</summary>
@@ -180,10 +193,13 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
         OperatorIntent.ShouldRun(group) && !LostCommands.IsGroupDisabledOrUnmanagedAgain(group);
 
     /// <summary>
-    /// Returns whether the resource can be expected to run on the node. It cannot in these cases. Its agent gives false
-    /// results on some node, because a resource that is wrongly reported as running is not started. It has failed on
-    /// this node, which counts failures for as long as its daemon runs, and may keep the resource away. Any stop has
-    /// failed on this node, which then gets no more resources, and is fenced if another node can fence it.
+    /// Returns whether the resource can be expected to run on the node. It cannot if any of these holds:
+    /// <list type="bullet">
+    /// <item>Its agent gives false results on some node. A resource wrongly reported as running is not started.</item>
+    /// <item>Its agent has reported that it can run on no node (<c>IsHopeless</c>).</item>
+    /// <item>It has failed on this node since the node booted, so its fail count may keep it away.</item>
+    /// <item>Any stop has failed in this node's present incarnation. The node then gets no more resources.</item>
+    /// </list>
     /// </summary>
     public bool? MayRun(int resource, NodeId node)
     {
@@ -234,6 +250,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public long? DisabledSince(ResourceGroup group) => world.Truth.Prohibitions.DisabledSince(group);
 
+    /// <summary>The checker of invariant L9, which concerns the dry run that precedes each command.</summary>
     public IChecker DryRuns => world.Truth.DryRuns;
 
     public ConditionComparison Conditions => field ??= new(this, this);
@@ -280,6 +297,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
             && world.Truth.Resource(resource).HasFailedIn(node, incarnation);
     }
 
+    /// <summary>Describes the first request that was answered wrongly, late or twice; null if there is none.</summary>
     public string? WrongAnswer => world.Operators.Violation ?? world.WrongAnswer;
 
     /// <summary>The keys of all commands that were reported to their clients as done.</summary>
@@ -318,6 +336,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
                 .Where(node => FileOn(node).FindResource(ResourceAliases.FindCurrentId(FileOn(node), id)) < 0);
     }
 
+    /// <summary>Whether the node is the coordinator, and has an unfinished action for the group.</summary>
     public bool IsChanging(int group, NodeId coordinator)
     {
         if (world.Nodes[coordinator.Index].Stack is not { Context.Configuration: var file } stack) return false;
@@ -354,12 +373,14 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public IDatabaseTruth? FindDatabase(int resource) => world.Truth.Replication(resource);
 
+    /// <summary>Whether a ticket, a ban or a disable command has forbidden anything so far.</summary>
     public bool HasProhibitions => world.Truth.Prohibitions.HasAnyProhibition;
 
     public NodeSet BannedFromPromotion(int resource) => world.Truth.Prohibitions.BannedFromPromotion(resource);
 
     public IReadOnlyList<InjectedFault> InjectedFaults => world.InjectedFaults;
 
+    /// <summary>Whether a fault makes the device fail when the requester asks it to fence the target.</summary>
     public bool FailsRequest(int device, NodeId requester, NodeId target) =>
         world.FenceDevices[device].PreventsFencing(requester, target);
 

@@ -85,6 +85,8 @@ internal sealed class AgedState
         var sessions = _cluster.Properties.ClientSessions;
         for (var i = 0; i < IdempotentCommandCount; i++)
             Apply(CreateSetCommand(ClusterEntry.Prefix + "aged") with { Once = $"aged-{i:D32}" });
+
+        // Open one session more than the limit, so that the session table is full.
         for (var i = 0UL; i <= (ulong)sessions; i++)
             Apply(CreateSetCommand("aged") with { Session = new(i, _machine.LastApplied.Position, Sequence: 1),
                 MaxSessions = sessions });

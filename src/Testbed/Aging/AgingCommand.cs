@@ -6,14 +6,16 @@ using Ocf.Cli;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// <c>ocf real aging</c>: compares the cost of each kind of work in an aged cluster and in a new one.
+/// <c>ocf real aging</c>: compares the cost of each kind of work in an aged cluster and in a new one. In an aged
+/// cluster every bounded history, such as that of fencings, is full, as after long use.
 /// </summary>
 internal static class AgingCommand
 {
     private const int Writers = 64;
 
     /// <summary>
-    /// The monitor caches a reading for a second, and a scrape that hits this cache does not query the node.
+    /// The pause before each scrape of the metrics. The monitor caches a reading for a second, and a scrape that hit
+    /// this cache would not query the node.
     /// </summary>
     private static readonly TimeSpan BetweenScrapes = TimeSpan.FromMilliseconds(1100);
 
@@ -32,6 +34,7 @@ internal static class AgingCommand
             await heldLock.DisposeAsync();
         })),
         ("`ocf status`", (cluster, stop) => MeasureMeanAsync(node => cluster.ShowStatusAsync(node, stop))),
+        // Only the status request that `ocf status` sends, without the rest of that command.
         ("its request alone", (cluster, stop) => MeasureMeanAsync(node => cluster.Clients[node].GetStatusAsync(stop))),
         ("a scrape", MeasureScrapeAsync),
     ];
@@ -62,8 +65,10 @@ internal static class AgingCommand
         };
         command.Hidden = true;
         command.SetAction(parsed =>
-            AgedState.BuildBackup(parsed.GetRequiredValue(file).FullName).Backup
-                .Write(parsed.GetRequiredValue(backup)));
+        {
+            var agedBackup = AgedState.BuildBackup(parsed.GetRequiredValue(file).FullName).Backup;
+            agedBackup.Write(parsed.GetRequiredValue(backup));
+        });
         return command;
     }
 

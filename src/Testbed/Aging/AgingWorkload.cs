@@ -7,8 +7,8 @@ using Ocf.Monitoring;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Ages running nodes through client requests, filling the caches and histories that an <see cref="AgedState"/> does
-/// not cover.
+/// Makes running nodes resemble a cluster that has run for a long time, by filling their in-memory caches and histories
+/// through client requests. It complements <see cref="AgedState"/>, which does not cover these.
 /// </summary>
 internal static class AgingWorkload
 {
@@ -18,10 +18,13 @@ internal static class AgingWorkload
     /// <summary>More configuration revisions than the state keeps.</summary>
     private const int Revisions = 22;
 
-    /// <summary>The number of locks that a node caches, and that a master remembers as shared.</summary>
+    /// <summary>
+    /// Enough lock names to fill two caches: a node's cache of its own locks, and the names that a lock's master (the
+    /// node that grants it) remembers as used by several nodes.
+    /// </summary>
     private const int LockNames = 10_000;
 
-    /// <summary>The number of groups with dynamic voting that a node remembers.</summary>
+    /// <summary>Enough process groups to fill a node's memory of the last view in which each group had quorum.</summary>
     private const int GroupNames = 10_000;
 
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1);
@@ -51,7 +54,8 @@ internal static class AgingWorkload
         await Parallel.ForAsync(0, ChangeHistory.Capacity, parallel, async (i, token) =>
             await node.State
                 .SetAsync(new AttributeName(AttributeName.Permanent, lastNodeName, "aged").Key, $"{i}", token));
-        // Every node acquires one name that all nodes use, and one that only it uses.
+        // Each node acquires and releases one name that all nodes use, and one that only it uses. Meanwhile a lock in
+        // the mode Null, which blocks nobody, keeps the common name in use.
         await Parallel.ForAsync(0, LockNames, parallel, async (i, token) =>
         {
             await using var shared = await node.Locks.AcquireAsync($"aged/{i}", LockMode.Null, cancellation: token);
@@ -98,8 +102,8 @@ internal static class AgingWorkload
     }
 
     /// <summary>
-    /// Joins a group on all nodes and leaves only once each member has quorum, so that all nodes remember that primary
-    /// view.
+    /// Joins a group on all nodes, and leaves only once each member has quorum. Every node then remembers that view of
+    /// the group.
     /// </summary>
     private static async Task FormGroupAsync(IReadOnlyList<Cluster> nodes, string name, CancellationToken stop)
     {

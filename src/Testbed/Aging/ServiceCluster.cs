@@ -27,7 +27,8 @@ internal sealed class ServiceCluster : IDisposable
         esac
         """;
 
-    // This fence agent kills nothing, because the benchmark has already killed the node when it is fenced.
+    // This fence agent kills nothing, because the benchmark has already killed the node when it is fenced. "off" only
+    // creates the marker file fence_bench.NODE, and "status" exits with 2 (powered off) while that file exists.
     private const string FenceAgentScript = """
         #!/bin/sh
         while IFS== read -r key value; do case $key in action) action=$value;; plug | port) off=$0.$value;; esac; done
@@ -40,6 +41,11 @@ internal sealed class ServiceCluster : IDisposable
     private readonly ServerProcess _monitor;
     private readonly string _network;
 
+    /// <summary>
+    /// Writes the cluster's files, and prepares its processes. If <paramref name="isAged"/> is true, the nodes start
+    /// from the stored state of an old cluster (<see cref="AgedState"/>) instead of empty data directories. Node i has
+    /// the cluster file <c>n{i}.yaml</c>, the data directory <c>d{i}</c> and the socket <c>s{i}</c>.
+    /// </summary>
     public ServiceCluster(bool isAged)
     {
         _network = isAged ? "127.63.3" : "127.63.2";
@@ -108,6 +114,7 @@ internal sealed class ServiceCluster : IDisposable
     {
         _nodes[2].Kill();
         var clock = Stopwatch.StartNew();
+        // The service dies with its node, so remove its marker file.
         File.Delete(GetPath("s2.active"));
         await AgingWorkload.PollUntilAsync(
             "the service is not recovered", () => Task.FromResult(IsServiceRunningOn(1)), stop);
@@ -128,6 +135,7 @@ internal sealed class ServiceCluster : IDisposable
         return clock.Elapsed;
     }
 
+    /// <summary>Waits until the service has moved back to n2.</summary>
     /// <returns>The time from the end of <c>RestartAsync</c> until the restarted node runs the service again.</returns>
     public async Task<TimeSpan> RejoinAsync(CancellationToken stop)
     {

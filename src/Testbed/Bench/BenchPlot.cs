@@ -22,7 +22,7 @@ internal static class BenchPlot
             throw new CommandFailure(
                 ExitCode.Unavailable,
                 "no font is installed, so the picture would have no words: apt-get install fonts-dejavu-core");
-        // Searches are measured in runs, and appear only in the table.
+        // Only a workload that searches over many runs has a run count. Such rows appear in the table, and not here.
         rows = [.. rows.Where(row => row.Runs == 0)];
         var plots = new Multiplot();
         plots.AddPlots(3);

@@ -5,10 +5,16 @@ namespace Ocf.TestbedCli;
 /// except the search over whole runs, which uses all cores.
 /// </summary>
 /// <param name="Workload">
-/// For a cluster: <c>idle</c>, <c>faults</c>, or the failover of many <c>resources</c>. For a search: runs of a virtual
-/// minute (<c>explore</c>, on all cores), or schedules of 250 choices (<c>schedules</c>, <c>coyote</c>). For a history
-/// check: <c>history</c> if the history is linearizable, and <c>violated</c> if not; its clients count as nodes and its
-/// operations as events.
+/// What was measured:
+/// <list type="bullet">
+/// <item>A simulated cluster: <c>idle</c>, <c>faults</c>, or <c>resources</c> (a failover of many resources).</item>
+/// <item>A search over whole runs of one virtual minute each: <c>explore</c>.</item>
+/// <item>A search over schedules of 250 choices each: <c>schedules</c> or <c>coyote</c>.</item>
+/// <item>
+/// A linearizability check: <c>history</c> if the history is linearizable, and <c>violated</c> if not. Its clients are
+/// counted as nodes, and its operations as events.
+/// </item>
+/// </list>
 /// </param>
 /// <param name="Runs">Runs or schedules, for a search.</param>
 internal sealed record BenchRow(
@@ -20,6 +26,7 @@ internal sealed record BenchRow(
     long AllocatedBytes,
     long Runs = 0)
 {
+    /// <summary>Whether the row appears in the plot, which shows only the idle and the faulty clusters.</summary>
     public bool IsCluster => Workload is "idle" or "faults";
 
     public string Name => $"{Nodes} {Workload}";

@@ -21,11 +21,11 @@ internal static class HistoryBench
         var history = GenerateHistory(operations, isViolated);
         var checker = new LinearizabilityChecker(RegisterModel.Kind);
         checker.Check(GenerateHistory(operations / 10, isViolated)); // Warm up the JIT before measuring.
-        var bytes = GC.GetAllocatedBytesForCurrentThread();
+        var bytesBefore = GC.GetAllocatedBytesForCurrentThread();
         var clock = Stopwatch.StartNew();
         var verdict = checker.Check(history).Verdict;
         var wallTime = clock.Elapsed;
-        bytes = GC.GetAllocatedBytesForCurrentThread() - bytes;
+        var bytes = GC.GetAllocatedBytesForCurrentThread() - bytesBefore;
         if (verdict != (isViolated ? Verdict.Failed : Verdict.Held))
             throw new InvalidOperationException($"the history '{name}' came out as {verdict}");
         // The times in a history are nanoseconds.
@@ -49,7 +49,7 @@ internal static class HistoryBench
         for (var step = 0; history.Operations.Count < operations || clients.Any(each => each is not null); step++)
         {
             var clientIndex = (int)choices.Choose(stream, Clients);
-            var time = step * 1_000_000L;
+            var time = step * 1_000_000L; // One millisecond per step, in nanoseconds.
             if (clients[clientIndex] is not { } pending)
             {
                 if (history.Operations.Count == operations) continue;
@@ -66,7 +66,7 @@ internal static class HistoryBench
                 var isWrong = isViolated && pending.Entry.Function == "read" && isNearEnd;
                 var answer = isWrong ? HistoryValue.Of(UnwrittenValue) : register;
                 // Only one read returns the wrong value.
-                isViolated &= answer == register;
+                if (answer != register) isViolated = false;
                 clients[clientIndex] = pending with { Answer = answer };
             }
             else

@@ -6,10 +6,12 @@ using Ocf.Sim.Coyote;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Measures the speed of searches: whole runs on all cores, and schedules of a few hundred choices on one core.
+/// Measures how fast the simulator searches for failures. It times whole runs on all cores, and short schedules on one
+/// core. A schedule is one order in which the nodes' inputs are delivered (see <see cref="ScheduleBench"/>).
 /// </summary>
 internal static class SearchBench
 {
+    /// <summary>The number of rows that <see cref="RunAll"/> yields.</summary>
     public const int Count = 3;
 
     private const int Schedules = 3000;
@@ -17,6 +19,7 @@ internal static class SearchBench
 
     private static readonly TimeSpan ExploreWallTime = TimeSpan.FromSeconds(5);
 
+    /// <summary>Runs the benchmarks. <paramref name="scale"/> multiplies the amount of work of each.</summary>
     public static IEnumerable<BenchRow> RunAll(double scale)
     {
         yield return MeasureWholeRuns(ExploreWallTime * scale);

@@ -25,6 +25,7 @@ internal sealed record ComparedPhase(
     public bool IsComparable => Pacemaker.PlacementBefore.ToHashSet().SetEquals(Ocf.PlacementBefore);
 
     /// <summary>All differences between the stacks in this phase. Empty if the phase is not comparable.</summary>
+    /// <remarks>A difference holds one short description for each stack. An empty one means "nothing".</remarks>
     public IReadOnlyList<Difference> Differences => field ??= !IsComparable ? [] :
     [
         .. CompareInstances(DifferenceKind.Placement, DescribeRole),
@@ -177,7 +178,7 @@ internal sealed record ComparedPhase(
     /// </summary>
     private IEnumerable<Difference> CompareMonitors() =>
         from instance in Pacemaker.PlacementAfter.Intersect(Ocf.PlacementAfter)
-        // The interval gets one second of tolerance. It is null for a deleted resource, which fails both tests below.
+        // The interval gets one second of tolerance. For a deleted resource it is null, so both comparisons are false.
         let interval = ConfigAfter[instance.Resource]?.Monitor.TotalSeconds + 1
         let pacemakerSilence = Pacemaker.GetSecondsSinceLastCall(instance)
         let ocfSilence = Ocf.GetSecondsSinceLastCall(instance)
@@ -261,8 +262,8 @@ internal sealed record ComparedPhase(
     }
 
     /// <summary>
-    /// Returns a normalized environment variable. The order within a list and the numbers of anonymous instances are
-    /// not significant.
+    /// Returns an environment variable without its insignificant parts. The words of a list are sorted, and a list of
+    /// resources loses the instance numbers of clones, so that <c>db:1</c> becomes <c>db</c>.
     /// </summary>
     private static string GetNormalizedVariable(RecordedCall call, string name) => string.Join(
         ' ',

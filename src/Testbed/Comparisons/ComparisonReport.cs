@@ -4,7 +4,13 @@ using Ocf.Lab;
 
 namespace Ocf.TestbedCli;
 
-/// <summary>Prints comparisons as they end, and then counts the known differences by name.</summary>
+/// <summary>
+/// Prints how Pacemaker and Ocf (the two "stacks") reacted to the same scenarios, and at the end the totals.
+/// </summary>
+/// <remarks>
+/// A scenario is compared in phases: the start of the cluster, and then what follows each step. A difference between
+/// the stacks is "known" if the documentation lists it under a name, and otherwise "unlisted".
+/// </remarks>
 /// <param name="showsAll">Also prints each known difference, and the actions of both stacks.</param>
 internal sealed class ComparisonReport(TextWriter output, bool showsAll)
 {
@@ -64,10 +70,10 @@ internal sealed class ComparisonReport(TextWriter output, bool showsAll)
         var byName = phase.Differences.ToLookup(each => KnownDifference.FindName(each, phase));
         foreach (var sameName in byName)
         {
-            // Shorten the output: all calls repeat the same environment differences, and a known difference in order
-            // changes no outcome.
-            // So a known difference is shown by default only if it is in placement, fencing or actions.
+            // By default, a known difference is shown only if it changes the outcome.
             var showsEveryKind = sameName.Key is null || showsAll;
+
+            // Every agent call repeats a difference in an environment variable, so show each variable only once.
             var shown = sameName.Where(each => showsEveryKind || ChangesOutcome(each.Kind))
                 .DistinctBy(each => each.Variable == "" ? Describe(each) : each.Variable)
                 .ToList();
@@ -76,10 +82,12 @@ internal sealed class ComparisonReport(TextWriter output, bool showsAll)
             else _phasesByKnownDifference[sameName.Key] = _phasesByKnownDifference.GetValueOrDefault(sameName.Key) + 1;
         }
 
+
         var hasUnlistedDifference = byName.Contains(null);
         var showsActions = showsAll || hasUnlistedDifference;
         WriteReaction("Pacemaker", phase.Pacemaker, showsActions);
         WriteReaction("Ocf", phase.Ocf, showsActions);
+
         var interrupted = phase.Pacemaker.Outages.Concat(phase.Ocf.Outages).Select(each => each.Resource).Distinct();
         var downtimes = interrupted
             .Select(id => $"{id} {FormatDowntime(phase.Pacemaker, id)} / {FormatDowntime(phase.Ocf, id)}")

@@ -9,8 +9,9 @@ using Ocf.Scenarios;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Determines which pairs of actions a configuration orders. Unrelated actions may follow each other by chance, so
-/// their order is not compared. Resources are named by their ids in the scenario.
+/// Tells which pairs of agent actions a configuration puts in order, for the comparison of recorded runs. Unrelated
+/// actions may follow each other by chance, so their order is not compared. Resources are named by their ids in the
+/// scenario.
 /// </summary>
 internal sealed class Dependencies
 {
@@ -32,7 +33,7 @@ internal sealed class Dependencies
 
     public ClusterConfiguration Cluster { get; }
 
-    /// <summary>The pairs of resources whose second is ordered after a start or promotion of the first.</summary>
+    /// <summary>The pairs (A, B) of resources in which an action of B waits for a start or promotion of A.</summary>
     private IEnumerable<(string, string)> StartOrderEdges =>
         _orders.Where(each => !IsStopOrDemote(each.Action)).Select(each => (each.First, each.Then));
 

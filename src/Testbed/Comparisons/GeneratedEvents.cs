@@ -16,6 +16,7 @@ internal static class GeneratedEvents
         var random = new RandomSource(new SeededChoices(seed), "comparison", owner: "");
         var resources = new GeneratedResources(random);
         var (summary, steps) = ChooseEvent(random, random.OneOf<GeneratedResources.Item>([.. resources.Items]));
+        // Each step becomes a YAML mapping. The first waits for a stable cluster, and the others follow at once.
         var lines = steps.Select((step, i) => $"{{{(i == 0 ? "when: stable" : "after: 0s")}, {step}}}");
         // The stickiness is never 0, because Ocf treats 0 as 1 and would break ties differently.
         return $$"""
@@ -53,6 +54,8 @@ internal static class GeneratedEvents
         var id = random.OneOf<string>(item.Members);
         var node = random.OneOf("n1", "n1", "n2", "n3");
         var others = string.Join(", ", ((string[])["n1", "n2", "n3"]).Where(each => each != node));
+        // The node that the event hits. The selectors owner(ID) and primary(ID) name the node that runs the resource,
+        // or its promoted instance, when the step executes.
         var isPromotable = item.Shape == GeneratedResources.Shape.Promotable;
         var ordinaryHost = item.IsClone ? node : $"owner({id})";
         var host = isPromotable ? $"primary({id})" : ordinaryHost;

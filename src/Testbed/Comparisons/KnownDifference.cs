@@ -85,7 +85,10 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
         && !phase.HasQuorum(diff.Node)
         && phase.Pacemaker.HasRestarted(diff.Resource, diff.Node);
 
-    /// <summary>Matches a resource that is active on Ocf, in a phase in which Pacemaker's transition failed.</summary>
+    /// <summary>
+    /// Matches a resource that is active on Ocf, in a phase in which Pacemaker gave up its transition, which is its
+    /// plan of actions.
+    /// </summary>
     private static bool IsAfterFailedTransition(Difference diff, ComparedPhase phase) =>
         diff.Kind is Placement or Actions
         && phase.Pacemaker.Views.Any(view => view.HasGivenUp)
@@ -123,6 +126,7 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
     /// <summary>Matches a user of an unmanaged resource that Pacemaker leaves stopped and Ocf keeps running.</summary>
     private static bool IsStopAfterUnmanagedProvider(Difference diff, ComparedPhase phase)
     {
+        // The verb is that of the scenario step with which the phase began.
         if (phase.Verb != "unmanage" || phase.Ocf.HasActionsFor(diff.Resource)) return false;
         var isStoppedOnPacemaker = diff is { Kind: Placement, Pacemaker: "" } or { Kind: Actions, Pacemaker: "stop" };
         return isStoppedOnPacemaker && phase.Ocf.PlacementAfter.Any(provider =>
@@ -156,6 +160,7 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
     /// <summary>Matches Pacemaker's probe, at a cleanup, of an instance that had failed and runs again.</summary>
     private static bool IsProbeAfterCleanup(Difference diff, ComparedPhase phase) =>
         diff is { Kind: Probes, Ocf: "" }
+        // A scenario writes a cleanup as the step "config: {cleanup: ID}".
         && phase.Verb == "config"
         && phase.Ocf.HasFailedBefore(diff.Resource, diff.Node)
         && phase.Ocf.PlacementBefore.Any(each => (each.Resource, each.Node) == (diff.Resource, diff.Node));
@@ -365,16 +370,15 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
     {
         // Only one stack sent the notification, so the concatenation is its type: "pre" or "post".
         var type = diff.Pacemaker + diff.Ocf;
-        // "own" is the start or stop of the instance that missed the notification, and "peer" is the announced one. A
-        // "pre" is sent when the announced action begins, and a "post" when it ends. The cases say that at that time
-        // the instance had not finished its start, had not begun it, had finished its stop, or had begun it.
+        // "own" is the start or stop of the instance that missed the notification, and "peer" is the announced action.
+        // A "pre" is sent when the announced action begins, and a "post" when it ends.
         return stack.CallsOf(diff.Resource, diff.Node, diff.Action).Any(own =>
             stack.CallsOf(diff.Resource, diff.Peer, diff.Action).Any(peer => (type, diff.Action) switch
             {
-                ("pre", "start") => own.End > peer.Begin,
-                ("post", "start") => own.Begin > peer.End,
-                ("pre", _) => own.End < peer.Begin,
-                _ => own.Begin < peer.End,
+                ("pre", "start") => own.End > peer.Begin, // The instance had not finished starting.
+                ("post", "start") => own.Begin > peer.End, // The instance had not begun to start.
+                ("pre", _) => own.End < peer.Begin, // The instance had already stopped.
+                _ => own.Begin < peer.End, // The instance had begun to stop.
             }));
     }
 
@@ -395,6 +399,7 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
     /// </summary>
     private static bool IsForProvisionalPrimary(Difference diff, ComparedPhase phase)
     {
+        // Line is the scenario line of the phase's first step. The start of the cluster has no step, and so line zero.
         var isClusterStart = phase.Line == 0;
         var isChangedOnlyByPacemaker = diff.Kind is Actions or Placement
             && !phase.Ocf.HasActionsFor(diff.Resource)
@@ -419,6 +424,7 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
     private static bool IsForEarlyPromotion(Difference diff, ComparedPhase phase)
     {
         if (diff.Kind != Actions) return false;
+        // The difference concerns either the replica that was primary for a while, or a resource that ran with it.
         var isTemporaryPrimary = diff.Ocf == $"{diff.Pacemaker} promote demote".Trim();
         var isTemporaryDependent = diff is { Pacemaker: "", Ocf: "start stop" };
         if (!isTemporaryPrimary && !isTemporaryDependent) return false;

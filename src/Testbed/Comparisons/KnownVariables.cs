@@ -3,10 +3,14 @@ using Ocf.Lab;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// The <see cref="KnownDifference"/>s in the environment of an agent. <c>docs/reference/pacemaker-differences.md</c>
-/// explains each under its name. In a difference, <c>Pacemaker</c> and <c>Ocf</c> hold the variable's value under that
-/// stack, and are empty if the stack does not set it.
+/// Lists the accepted differences between the environment variables that Pacemaker and Ocf pass to a resource agent.
+/// <c>docs/reference/pacemaker-differences.md</c> explains each under its name.
 /// </summary>
+/// <remarks>
+/// A comparison runs the same steps (phases) under both cluster managers, and records the agent calls. Each entry is a
+/// name and a predicate on one differing variable. <c>diff.Pacemaker</c> and <c>diff.Ocf</c> hold the variable's value
+/// under that manager, and are empty if the manager does not set it.
+/// </remarks>
 internal static class KnownVariables
 {
     /// <summary>The actions of a clone's transition, in the order in which they are carried out.</summary>
@@ -20,9 +24,12 @@ internal static class KnownVariables
 
     public static IReadOnlyList<KnownDifference> All { get; } =
     [
+        // Variables that only Ocf sets.
         new("own-variables", (diff, _) => diff.Pacemaker == ""
             && diff.Variable is "OCF_RUNNER" or "OCF_SOCKET" or "OCF_TOKEN" or "CRM_meta_notify_inactive_uname"),
+        // Ocf sets a value that Pacemaker only implies.
         new("explicit-defaults", (diff, phase) => diff.Pacemaker == "" && diff.Ocf == GetImpliedValue(diff, phase)),
+        // Variables that only Pacemaker sets.
         new("scheduler-variables", (diff, _) => diff is
         {
             Ocf: "",
@@ -30,6 +37,7 @@ internal static class KnownVariables
                 or "CRM_meta_notify_available_uname" or "CRM_meta_notify_key_type" or "CRM_meta_notify_key_operation",
         }),
         new("installation", (diff, _) => diff is { Variable: "OCF_ROOT" or "crm_feature_set", Ocf: not "" }),
+        // A reload has a timeout of 20 s on Pacemaker, and the start timeout on Ocf.
         new("reload-timeout", (diff, phase) =>
             diff is { Variable: "CRM_meta_timeout", Action: "reload", Pacemaker: "20000" }
             && diff.Ocf == $"{phase.ConfigAfter[diff.Resource]?.StartTimeout.TotalMilliseconds}"),

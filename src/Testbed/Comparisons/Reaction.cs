@@ -5,20 +5,21 @@ using Ocf.Resources;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// What one stack (Pacemaker or Ocf) did in one phase of a scenario: the part of its recording that lies between two
-/// points at which the cluster had settled. Times are in seconds. An instance is a resource on a particular node.
+/// What one cluster manager (Pacemaker or Ocf) did in one phase of a scenario, so that the two can be compared. A phase
+/// is the part of a recording between two points at which the cluster had settled. A call is one run of a resource
+/// agent, and an instance is a resource on a particular node. Times are in seconds.
 /// </summary>
-/// <param name="from">The settled point at which this part begins; null for the start of the cluster.</param>
-/// <param name="to">The settled point at which this part ends.</param>
+/// <param name="from">The settled point at which the phase begins; null for the start of the cluster.</param>
+/// <param name="to">The settled point at which the phase ends.</param>
 internal sealed class Reaction(Recording recording, RecordedRest? from, RecordedRest to)
 {
-    /// <summary>The active instances at the start of this part.</summary>
+    /// <summary>The active instances at the start of the phase.</summary>
     public IReadOnlyList<RecordedInstance> PlacementBefore => from?.Placement ?? [];
 
-    /// <summary>The active instances at the end of this part.</summary>
+    /// <summary>The active instances at the end of the phase.</summary>
     public IReadOnlyList<RecordedInstance> PlacementAfter => to.Placement;
 
-    /// <summary>The views at the end of this part.</summary>
+    /// <summary>The views at the end of the phase.</summary>
     public IReadOnlyList<RecordedView> Views => to.Views;
 
     public IReadOnlyList<RecordedCall> Calls => field ??= [.. recording.Calls.Where(call => IsInPhase(call.Begin))];
@@ -27,10 +28,10 @@ internal sealed class Reaction(Recording recording, RecordedRest? from, Recorded
     public IReadOnlyList<RecordedCall> Actions =>
         field ??= [.. Calls.Where(call => call.Action is not ("monitor" or "probe" or "notify"))];
 
-    /// <summary>The fencings in this part. The <c>Subject</c> of each is the fenced node.</summary>
+    /// <summary>The fencings in the phase. The <c>Subject</c> of each is the fenced node.</summary>
     public IEnumerable<RecordedEvent> Fencings => recording.Fencings.Where(each => IsInPhase(each.At));
 
-    /// <summary>The texts of the commands that the stack refused.</summary>
+    /// <summary>The texts of the commands that the cluster manager refused.</summary>
     public IEnumerable<string> Refusals =>
         recording.Refusals.Where(each => IsInPhase(each.At)).Select(each => each.Subject);
 
@@ -66,7 +67,7 @@ internal sealed class Reaction(Recording recording, RecordedRest? from, Recorded
     public bool HasFailed(string resource, string node) =>
         Calls.Any(call => IsFailure(call, resource, node)) || MonitorFoundUnexpectedRole(resource, node);
 
-    /// <summary>Returns whether a call for the instance failed before this part. False for the first part.</summary>
+    /// <summary>Returns whether a call for the instance failed in an earlier phase.</summary>
     public bool HasFailedBefore(string resource, string node) =>
         recording.Calls.Any(call => call.Begin < from?.At && IsFailure(call, resource, node));
 
@@ -81,7 +82,7 @@ internal sealed class Reaction(Recording recording, RecordedRest? from, Recorded
 
     /// <summary>
     /// Returns whether a monitor that ended before the instance's first action reported a state that differs from the
-    /// placement in <see cref="PlacementBefore"/>. False if the instance had no action in this part.
+    /// placement in <see cref="PlacementBefore"/>. False if the instance had no action in the phase.
     /// </summary>
     private bool MonitorFoundUnexpectedRole(string resource, string node)
     {

@@ -36,7 +36,7 @@ internal static class DemoScreen
         });
     }
 
-    /// <summary>Builds the screen as it looks after the frame with index <c>shown</c>.</summary>
+    /// <summary>Builds the screen as it looks after the frame with index <paramref name="frameIndex"/>.</summary>
     public static IRenderable BuildScreen(IReadOnlyList<DemoFrame> frames, int frameIndex, TimeSpan now)
     {
         var table = new Table().Border(TableBorder.Rounded).Title("[bold]three nodes, one address[/]");

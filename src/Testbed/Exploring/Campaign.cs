@@ -11,6 +11,11 @@ namespace Ocf.TestbedCli;
 /// Runs one search for failing runs. For each scenario it runs this shard's seeds in parallel, and adds up the results
 /// in seed order.
 /// </summary>
+/// <remarks>
+/// A "shard" is the part of the seeds that one process runs. A <see cref="Tally"/> is a sum of results, either of one
+/// seed or of the whole scenario. The search strategy may run a seed many times, each time with other random choices
+/// or another order of events.
+/// </remarks>
 /// <param name="keepsTraces">Keep the choices of every failure that is shown.</param>
 internal sealed class Campaign(SearchOptions search, Shard shard, int jobs, bool keepsTraces)
 {
@@ -55,13 +60,20 @@ internal sealed class Campaign(SearchOptions search, Shard shard, int jobs, bool
                 if (keepsTraces)
                     (run, trace) = RunTrace.Record(scenario, seed, options, BuildIdentity.Identity, searchArguments);
                 else run = ScenarioRunner.Run(scenario, seed, options);
+
+                // Report the seed's first failure at once, unless the scenario is expected to fail.
                 var hasHeldSoFar = seedTally.Runs == seedTally.Held;
                 if (scenario.Outcome == Outcome.Pass && hasHeldSoFar && FailureGroups.Headline(run) is { } line)
                     progress.NoteFailure($"{scenario.Name}, {line}");
+
                 seedTally.Add(seed, seedTally.Runs, run, reproduceCommand, trace);
+                // A choice point is a moment at which the strategy could have picked another order of events.
                 seedTally.MaxChoicePoints = Math.Max(seedTally.MaxChoicePoints, reordering?.Window?.ChoicePoints ?? 0);
+                // Further runs of one seed update the text of the progress line, but not its count.
                 if (seedTally.Runs > 1)
                     progress.Advance($"{scenario.Name}, run {seedTally.Runs} of seed {seed}", count: 0);
+
+                // For each bound on a metric, add this run's values, and the command that reproduces them, if any.
                 seedTally.AddLimits(
                     from limit in scenario.Expect.Limits
                     let values = run.ValuesForLimits.GetValueOrDefault(limit.Metric, [])

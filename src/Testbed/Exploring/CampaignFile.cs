@@ -5,7 +5,10 @@ using Ocf.Scenarios;
 
 namespace Ocf.TestbedCli;
 
-/// <summary>Writes and reads the result files of a search: one for a whole campaign, or one for each shard.</summary>
+/// <summary>
+/// Writes and reads the result files of a campaign, which is a search over seeds by <c>ocf sim explore</c>. A campaign
+/// may be split into shards that run separately, and each shard then has its own files.
+/// </summary>
 internal static class CampaignFile
 {
     private const string DefaultFileName = "explore.json";
@@ -106,6 +109,7 @@ internal static class CampaignFile
             [.. json.GetProperty("scenarios").EnumerateArray().Select(ReadTally)]);
     }
 
+    /// <summary>Reads the totals of all runs of one scenario.</summary>
     private static Tally ReadTally(JsonElement json)
     {
         var outcome = ReadEnum<Outcome>(json, "outcome");
@@ -117,6 +121,7 @@ internal static class CampaignFile
             ulong.Parse(ReadString(json, "traceHash"), NumberStyles.HexNumber, CultureInfo.InvariantCulture));
         tally.SeedsWithoutChoice = ReadLong(json, "withoutChoice");
         tally.MaxChoicePoints = ReadLong(json, "choicePoints");
+        // Each of the Add(json) calls here and below reads its own properties from the JSON object.
         tally.Excused.Add(json);
         foreach (var claim in json.GetProperty("claims").EnumerateArray())
         {

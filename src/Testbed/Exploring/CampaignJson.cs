@@ -5,8 +5,10 @@ using Ocf.Scenarios;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Writes the result of a search in a versioned JSON format, for other programs and for <c>ocf sim merge</c>.
+/// Writes the result of a search in a versioned JSON format, for other programs and for <c>ocf sim merge</c>. A search
+/// (or campaign) runs scenarios with many seeds, and a tally holds the counts over those runs.
 /// </summary>
+/// <remarks>The properties of the private records below are the JSON keys, so their names are fixed.</remarks>
 internal static partial class CampaignJson
 {
     public const string Format = "ocf-explore-1";
@@ -19,6 +21,7 @@ internal static partial class CampaignJson
         JsonText.Write(stream, document, CampaignContext.Default.Document);
     }
 
+    /// <summary>Returns the verdict on a metric's bound, which is "unseen" if no run has measured the metric.</summary>
     public static string VerdictOf(LimitTally limit)
     {
         if (limit.Count == 0) return "unseen";
@@ -58,25 +61,38 @@ internal static partial class CampaignJson
         string Format, string Version, string Seeds, string? Shard, string Search, decimal WallSeconds,
         IEnumerable<ScenarioEntry> Scenarios);
 
-    /// <summary>The counts of all runs of a scenario.</summary>
+    /// <summary>
+    /// The counts of all runs of a scenario. A choice point is a moment at which the search can order events in several
+    /// ways. <c>ChoicePoints</c> is the most in one run, <c>WithoutChoice</c> counts the seeds that had none, and
+    /// <c>Exhausted</c> the seeds for which every order was tried. <c>Bugs</c> counts runs with an internal error.
+    /// </summary>
     private sealed record ScenarioEntry(
         string Name, string File, string Digest, string Outcome, long Seeds, long Exhausted, long WithoutChoice,
         long ChoicePoints, long Runs, long Failed, long Undecided, long Bugs, long Events, decimal VirtualSeconds,
         string TraceHash, ExcusedRuns.Entry ExcusedRuns, IEnumerable<ClaimEntry> Claims, IEnumerable<LimitEntry> Limits,
         IEnumerable<RemarkTally.RemarkEntry>? Remarks, IEnumerable<FailureGroups.Group>? FailureKinds);
 
-    /// <summary>A bound on a metric, and the values that were measured.</summary>
+    /// <summary>
+    /// A bound on a metric, and the values that were measured. <c>That</c> is the text of the bound, <c>Values</c> is
+    /// the number of values, and <c>Repeat</c> is the command that reproduces the run.
+    /// </summary>
     private sealed record LimitEntry(
         string Metric, string That, string Verdict, string Statistic, int Percentile, string Comparison, long Bound,
         long Values, long Below, long Above, decimal Sum, long Worst, ulong WorstSeed, string Repeat);
 
-    /// <summary>The counts of a claim.</summary>
+    /// <summary>
+    /// The counts of a claim. <c>That</c> is the text of the claim. For a claim that needs to be true only once,
+    /// <c>Seen</c> counts the runs in which it was. For an invariant, <c>Runs</c> counts the runs by verdict.
+    /// </summary>
     private sealed record ClaimEntry(
         string Id, string Kind, string That, int Line, long Failed, long Undecided, long Seen, string? Judgement,
         Dictionary<string, long>? Runs, IEnumerable<JudgementCounts.ExemptionEntry>? Exemptions,
         IEnumerable<string>? UnjudgedParts, IEnumerable<FailureEntry> Failures);
 
-    /// <summary>A run in which a claim failed.</summary>
+    /// <summary>
+    /// A run in which a claim failed. <c>Failure</c> is the kind of failure, <c>Repeat</c> is the command that
+    /// reproduces the run, and <c>Trace</c> is the path of its trace file, if there is one.
+    /// </summary>
     private sealed record FailureEntry(
         ulong Seed, long Run, decimal AtSeconds, string Failure, string Explanation, string Repeat, string? Trace,
         StandstillJson? Status);

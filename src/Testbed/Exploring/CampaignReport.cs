@@ -3,7 +3,9 @@ using Ocf.Scenarios;
 
 namespace Ocf.TestbedCli;
 
-/// <summary>The result of a search, or of one shard of it.</summary>
+/// <summary>
+/// The result of a campaign, or of one shard of it. A campaign runs scenarios with many seeds in search of failures.
+/// </summary>
 /// <param name="Seeds">
 /// The seeds of the whole campaign, such as <c>1..1000</c>, or <c>1..</c> for a time-limited search.
 /// </param>
@@ -11,7 +13,9 @@ namespace Ocf.TestbedCli;
 internal sealed record CampaignReport(
     string Seeds, Shard Shard, string Search, TimeSpan WallTime, IReadOnlyList<Tally> Scenarios)
 {
-    /// <summary>Whether a remark, which reports evidence that the runs lack, fails its scenario.</summary>
+    /// <summary>
+    /// Whether a remark fails its scenario. A remark is a note that the runs gave no evidence for something.
+    /// </summary>
     public bool IsStrict { get; init; }
 
     /// <summary>The most severe exit code among the scenarios.</summary>
@@ -31,8 +35,9 @@ internal sealed record CampaignReport(
         IsStrict && tally.Outcome == Outcome.Pass && tally.ReportedRemarks.Count > 0;
 
     /// <summary>
-    /// Returns the exit code for one scenario, given the outcome that it expects. A scenario that is meant to fail
-    /// succeeds only if something failed, and one with an unknown outcome always succeeds.
+    /// Returns the exit code for one scenario. The tally's <c>Outcome</c> is the outcome that the scenario expects, not
+    /// the actual one. A scenario that expects to fail succeeds only if something failed, and one that expects nothing
+    /// (<c>Unknown</c>) always succeeds.
     /// </summary>
     public int GetExitCode(Tally tally) => tally.Outcome switch
     {

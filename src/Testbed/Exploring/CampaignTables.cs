@@ -7,6 +7,10 @@ namespace Ocf.TestbedCli;
 /// <summary>
 /// Writes the result of a search as JUnit XML and as CSV, with an entry for each claim, limit and remark of a scenario.
 /// </summary>
+/// <remarks>
+/// A search runs each scenario many times, and a <see cref="Tally"/> sums up the runs of one scenario. A limit is a
+/// bound on a measured value. A remark is an observation about the runs that is not a claim.
+/// </remarks>
 internal static class CampaignTables
 {
     private static readonly string[] Header =
@@ -31,7 +35,9 @@ internal static class CampaignTables
         {
             Properties = [("seeds", report.Seeds), ("search", report.Search), ("runs", Cell(tally.Runs))],
         };
+        // Bugs counts the runs that ended with an internal error of Ocf.
         var isPassed = tally.Bugs == 0 && report.GetExitCode(tally) == ExitCode.Success;
+        // The message is used only if the suite fails although none of its cases does.
         return suite.WithOverallResult(
             isPassed, "no claim failed, although this scenario is meant to show that one does");
     }
@@ -40,6 +46,7 @@ internal static class CampaignTables
     {
         var failureTexts = claim.Failures.Select(
             run => $"seed {run.Seed} at {Cell(run.AtSeconds, "F3")} s: {run.Explanation}\n{run.ReproduceCommand}");
+        // The JUnit failure type is the kind of the first failure if it has one, and else the kind of the claim.
         var type = claim.Failures.FirstOrDefault() is { Kind: not "" } first ? first.Kind : claim.Kind;
         return GetResult(claim) switch
         {

@@ -7,9 +7,10 @@ namespace Ocf.TestbedCli;
 /// Prints the result of a search: what it covered, the failures it found, and the command that reproduces each one.
 /// </summary>
 /// <remarks>
-/// A <see cref="Tally"/> sums up the runs of one scenario. A limit is a bound on a measured value, such as downtime. A
-/// remark names evidence that the runs lack, and fails the search only with <c>--strict</c>. A claim of the kind
-/// "sometimes" must be seen in at least one run.
+/// A search runs scenarios with many seeds, or with many orders of events. A <see cref="Tally"/> sums up the runs of
+/// one scenario. A limit is a bound on a measured value, such as downtime. A remark points out evidence that the runs
+/// lack, and fails the search only with <c>--strict</c>. A claim of the kind "sometimes" must be seen in at least one
+/// run; every other claim must hold in all runs.
 /// </remarks>
 internal static class CampaignText
 {
@@ -34,14 +35,17 @@ internal static class CampaignText
         var wallTime = report.WallTime;
         writer.WriteLine();
         writer.WriteLine(tally.Name);
+        var bugs = tally.Bugs > 0 ? $", {HumanFormat.Count(tally.Bugs, "bug")} of Ocf itself" : "";
         writer.WriteLine(
             $"  {HumanFormat.Count(tally.Runs, "run")} of {HumanFormat.Count(tally.Seeds, "seed")}: "
             + $"{HumanFormat.Number(tally.Held)} " +
-            $"held, {HumanFormat.Number(tally.Failed)} failed, {HumanFormat.Number(tally.Undecided)} undecided" +
-            (tally.Bugs > 0 ? $", {HumanFormat.Count(tally.Bugs, "bug")} of Ocf itself" : ""));
-        // Only a depth-first search assumes that some orders are equal, and only such a search has a coverage.
+            $"held, {HumanFormat.Number(tally.Failed)} failed, {HumanFormat.Number(tally.Undecided)} undecided" + bugs);
+
+        // A depth-first search tries different orders of events, and skips those that it assumes to be equivalent.
+        // AssumedEqual describes that assumption, and is null for any other search.
         if (SearchOptions.Parse(report.Search).AssumedEqual is { } assumedEqual)
             WriteCoverage(tally, assumedEqual, writer);
+
         // Print the share of runs in which an exemption applied, if there are any.
         if (tally.Excused is { Excused: > 0, Line: { } exemptionLine }) writer.WriteLine($"  {exemptionLine}");
         var runsPerMinute = wallTime > TimeSpan.Zero ? (long)(tally.Runs / wallTime.TotalMinutes) : 0;
@@ -49,9 +53,9 @@ internal static class CampaignText
             $"  virtual {HumanFormat.Duration(tally.VirtualTime)} in wall {HumanFormat.Duration(wallTime)} " +
             $"({HumanFormat.Number(runsPerMinute)} runs a minute), {HumanFormat.Count(tally.Events, "event")}");
         writer.WriteLine($"  trace hash {SimulatedRun.FormatHash(tally.Hash)}");
-        var claimsByNotExercised = tally.Claims.ToLookup(claim => claim.Judgements.Overall == Judgement.NotExercised);
-        var exercisedClaims = claimsByNotExercised[false];
-        var unexercisedClaims = claimsByNotExercised[true];
+
+        var exercisedClaims = tally.Claims.Where(claim => claim.Judgements.Overall != Judgement.NotExercised);
+        var unexercisedClaims = tally.Claims.Where(claim => claim.Judgements.Overall == Judgement.NotExercised);
         foreach (var claim in exercisedClaims) Write(claim, terminal);
         JudgementText.WriteNotExercised(unexercisedClaims.Select(claim => claim.Id), writer);
         foreach (var (limit, reproduceCommand) in tally.Limits) Write(limit, reproduceCommand, terminal);
@@ -60,7 +64,10 @@ internal static class CampaignText
         if (tally.Outcome == Outcome.Unknown) writer.WriteLine("  an exploration: nothing is judged");
     }
 
-    /// <summary>Prints how much of the possible orders of inputs a depth-first search has covered.</summary>
+    /// <summary>
+    /// Prints how many of the possible orders of events a depth-first search has covered. A choice point is a moment at
+    /// which several orders are possible. A seed is exhausted once all its orders have been tried.
+    /// </summary>
     private static void WriteCoverage(Tally tally, string assumedEqual, TextWriter writer)
     {
         writer.WriteLine($"  up to {HumanFormat.Count(tally.MaxChoicePoints, "choice point")} in a run");

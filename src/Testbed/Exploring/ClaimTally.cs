@@ -23,10 +23,13 @@ internal sealed class ClaimTally(string id, string kind, string text, int line)
 
     public int Line => line;
 
+    /// <summary>How often the claim got each verdict, if it is an invariant.</summary>
     public JudgementCounts Judgements { get; } = new();
 
+    /// <summary>The number of runs in which the claim failed.</summary>
     public long Failed { get; private set; }
 
+    /// <summary>The number of runs that did not decide the claim.</summary>
     public long Undecided { get; private set; }
 
     /// <summary>The number of runs in which the claim was true, for a claim that needs to be true only once.</summary>
@@ -35,6 +38,10 @@ internal sealed class ClaimTally(string id, string kind, string text, int line)
     /// <summary>The first failures, in seed order.</summary>
     public IReadOnlyList<FoundFailure> Failures => _failures;
 
+    /// <summary>
+    /// Counts one run. <paramref name="seen"/> says whether the claim was true in it, and <paramref name="failure"/> is
+    /// used only if the verdict is a failure.
+    /// </summary>
     public void Add(Verdict verdict, bool seen, FoundFailure failure)
     {
         if (seen) Seen++;
@@ -73,7 +80,7 @@ internal sealed class ClaimTally(string id, string kind, string text, int line)
 internal sealed record FoundFailure(
     ulong Seed, long Run, decimal AtSeconds, string Kind, string Explanation, string ReproduceCommand)
 {
-    /// <summary>The run's choices, in the process that made the run; null if they are not wanted.</summary>
+    /// <summary>The recorded choices of the run. Only the process that made the run has them, and only on request.</summary>
     public RunTrace? Trace { get; init; }
 
     /// <inheritdoc cref="FailedRun.Status"/>

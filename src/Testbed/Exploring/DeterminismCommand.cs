@@ -5,8 +5,9 @@ using Ocf.Scenarios;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// <c>ocf sim check-determinism</c>: checks invariant D1 by executing every run in two independent processes, whose
-/// trace hashes must be equal. One process runs the seeds in reverse order and without tiered compilation.
+/// <c>ocf sim check-determinism</c>: checks that the simulator is deterministic (invariant D1). It executes every run
+/// in two independent processes, whose trace hashes must be equal. One process runs the seeds in reverse order and
+/// without tiered compilation.
 /// </summary>
 internal static class DeterminismCommand
 {
@@ -69,6 +70,7 @@ internal static class DeterminismCommand
         var (equalEvents, left, right) = await comparer.FindFirstDifferenceAsync(seeds[0], stop);
         if (left == right)
         {
+            // The difference did not recur, so the nondeterminism is intermittent.
             writer.WriteLine($"  seed {seeds[0]} gave the same run when it was made again: not every time, then");
             return;
         }

@@ -47,8 +47,10 @@ internal static class ExploreCommand
             var campaign = new Campaign(
                 readSearchOptions(parsed).WithRunLimit(parsed.GetValue(runs)), parsed.GetValue(shard) ?? Shard.Whole,
                 parsed.GetValue(jobs), folder is not null);
+
             var timeLimit = parsed.GetValue(minutes) is { } limit ? TimeSpan.FromMinutes(limit) : (TimeSpan?)null;
-            // A time-limited search gets more seeds than it can finish, so that the time limit ends it.
+            // A time-limited search gets more seeds than it can finish, so that the time limit ends it. A search may
+            // make several runs for each seed, so CountSeedsFor converts the number of runs into a number of seeds.
             var runCount = parsed.GetValue(runs) ?? (timeLimit is null ? DefaultRuns : MaxSeeds);
             var chosenSeeds = parsed.GetValue(seed) ?? parsed.GetValue(seeds);
             var seedsToRun = chosenSeeds ?? CreateSeedsFromOne(campaign.Search.CountSeedsFor(runCount));
@@ -121,8 +123,8 @@ internal static class ExploreCommand
         max: MaxSeeds);
 
     /// <summary>
-    /// Rejects <c>--strict</c> together with <c>--shard</c>, because another shard may have the evidence that this one
-    /// lacks.
+    /// Rejects <c>--strict</c> together with <c>--shard</c>. A shard is one machine's part of the seeds, and
+    /// <c>--strict</c> judges the whole search: what one shard has never seen may have occurred in another.
     /// </summary>
     private static void RefuseStrictShard(Command command, Option strict, Option shard) =>
         command.Validators.Add(result =>

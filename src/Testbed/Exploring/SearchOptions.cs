@@ -8,8 +8,9 @@ namespace Ocf.TestbedCli;
 
 /// <summary>
 /// The search strategy of <c>ocf sim explore</c> and its parameters, as given on the command line. A search varies the
-/// order in which nodes receive their inputs. There are two depth-first searches: the strategy <c>dfs</c>, and the
-/// strategy <c>coyote</c> with its scheduler <c>dfs</c>.
+/// order in which nodes receive their inputs. Two different searches are depth-first: Ocf's own (<c>--strategy dfs</c>)
+/// and Coyote's (<c>--strategy coyote --scheduler dfs</c>). The other searches "sample": they try some orders at
+/// random.
 /// </summary>
 /// <param name="Strategy">
 /// <c>random</c>, <c>pct</c> (probabilistic concurrency testing, which gives links random priorities), <c>dfs</c>
@@ -17,7 +18,8 @@ namespace Ocf.TestbedCli;
 /// </param>
 /// <param name="Slot">Inputs that a node receives within this time may be delivered in any order.</param>
 /// <param name="Depth">
-/// For pct, how many inputs must come in a certain order; for Coyote, the scheduler's bound.
+/// For <c>pct</c>, how many inputs must come in a certain order to trigger a bug. For Coyote, the bound that is passed
+/// to its scheduler.
 /// </param>
 /// <param name="From">The virtual time from which a depth-first search tries orders; null for the first fault.</param>
 /// <param name="Span">For how much virtual time a depth-first search tries orders.</param>
@@ -43,7 +45,7 @@ internal sealed record SearchOptions(
     ];
 
     /// <summary>The default options.</summary>
-    public static SearchOptions Default => Parse("");
+    public static SearchOptions Default => Parse(arguments: "");
 
     /// <summary>The scheduler of the strategy <c>coyote</c>.</summary>
     public CoyoteScheduler Scheduler { get; init; }

@@ -5,15 +5,20 @@ using Ocf.Sim;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Accumulates the results of the runs of one scenario. Tallies can be merged in any order, and the tallies of all
-/// shards of a campaign add up to what a single machine would have produced.
+/// Accumulates the results of the runs of one scenario. A seed may have many runs, because a search can try several
+/// orders of events for it. A choice point is a moment in a run at which the search picks one of these orders.
+/// Tallies can be merged in any order, so a test campaign that is split over several machines gives the same totals as
+/// on a single machine.
 /// </summary>
 /// <param name="Digest">The hash of the scenario file.</param>
 internal sealed record Tally(string File, string Name, string Digest, Outcome Outcome)
 {
     public List<ClaimTally> Claims { get; } = [];
 
-    /// <summary>Each bound of the scenario's limits, with the command that repeats its worst seed.</summary>
+    /// <summary>
+    /// The results for each limit that the scenario sets on a metric. <c>Repeat</c> is the command that reproduces the
+    /// seed with the worst value.
+    /// </summary>
     public List<(LimitTally Counts, string Repeat)> Limits { get; } = [];
 
     /// <summary>The failed and undecided seeds, grouped by claim and kind of failure.</summary>
@@ -106,6 +111,7 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
     }
 
     /// <summary>Records that the search has finished the single seed of this tally.</summary>
+    /// <param name="exhausted">Whether the search has tried every order within its bounds.</param>
     public void EndSeed(bool exhausted)
     {
         Seeds++;
@@ -113,6 +119,7 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
         else if (exhausted) ExhaustedSeeds++;
     }
 
+    /// <summary>Merges another tally of the same scenario into this one.</summary>
     public void Add(Tally other)
     {
         AddCounts(

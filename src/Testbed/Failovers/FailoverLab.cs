@@ -10,12 +10,17 @@ internal sealed class FailoverLab
 {
     private readonly Scenario _scenario;
     private readonly ProgressLine _progress;
+
+    // The node and the time of each death of a daemon. Each death causes one failover.
     private readonly List<(string Node, DateTimeOffset At)> _deaths = [];
+
+    // Whether the last daemon event was a death.
     private bool _isDead;
 
     private FailoverLab(int times, ProgressLine progress)
     {
         _progress = progress;
+        // The scenario kills the daemon that runs the resource. TIMES is its placeholder for how often.
         var text = EmbeddedScenario.ReadText("Failovers.failover.yaml").Replace("TIMES", $"{times}");
         _scenario = EmbeddedScenario.Parse(text, "failover");
     }

@@ -23,6 +23,7 @@ internal sealed class FailoverLog
     {
         Line[] lines = [.. _lines.Where(line => line.At >= diedAt && line.At < until)];
         var contactLost = FindFirst(LogEvent.ContactLost, namesNode: true);
+        // The view of interest is the first one without the dead node.
         var viewInstalled = FindFirst(LogEvent.ViewInstalled, namesNode: false);
         var fenceBegun = FindFirst(LogEvent.FenceBegun, namesNode: true);
         var fenceConfirmed = FindFirst(LogEvent.FenceConfirmed, namesNode: true);

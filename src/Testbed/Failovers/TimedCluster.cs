@@ -72,6 +72,7 @@ internal sealed class TimedCluster : IDisposable
     public async Task<TimeSpan> MeasureMoveAsync(CancellationToken stop)
     {
         var currentNode = ReadAgentLog().Last(each => each.Action == "start").Node;
+        // The nodes are named n1 to n3, and the socket of node nX is the file sX.
         var currentNumber = currentNode[^1] - '0';
         var target = $"n{currentNumber % NodeCount + 1}";
         // One node issues a full round of moves, and then the next node takes over.
@@ -102,6 +103,7 @@ internal sealed class TimedCluster : IDisposable
         var actions =
             await PollLogAsync(calls => calls.Any(each => each.Action == "start" && each.Began > failedAt), stop);
         var failedMonitorIndex = Array.FindLastIndex(actions, each => each.Code == NotRunningCode);
+        // The interval is subtracted because the cluster cannot notice the failure before the next monitor.
         var lastGoodMonitor = actions[failedMonitorIndex - 1];
         return await MeasureOverheadUntilStartAsync(lastGoodMonitor.Ended, stop) - MonitorInterval;
     }

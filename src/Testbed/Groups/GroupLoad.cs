@@ -36,7 +36,9 @@ internal sealed class GroupLoad(int size, int window, int rate, TimeSpan duratio
     private long _received;
 
     /// <summary>Joins the group, and sends messages through the warm-up, the measurement and the cool-down.</summary>
-    /// <returns>Messages per second, and the median and 99th percentile of the latency.</returns>
+    /// <returns>
+    /// The messages per second (<c>Rate</c>), the median latency (<c>Half</c>), and the 99th percentile (<c>Most</c>).
+    /// </returns>
     public async Task<(long Rate, TimeSpan Half, TimeSpan Most)> MeasureAsync(
         Cluster cluster, string group, CancellationToken stop)
     {

@@ -4,13 +4,16 @@ using ScottPlot.TickGenerators;
 
 namespace Ocf.TestbedCli;
 
-/// <summary>Plots the group messaging of Ocf and Corosync: throughput above, and latency below.</summary>
+/// <summary>
+/// Plots the process group benchmark of each messaging stack (Ocf and Corosync): throughput above, and latency below.
+/// </summary>
 internal static class GroupPlot
 {
     private static readonly string[] Colors = ["#4477AA", "#EE6677", "#CCBB44"];
 
     public static void Save(IReadOnlyList<GroupMeasurement> figures, string path)
     {
+        // Plot only the runs at full speed, for which the offered rate is zero.
         GroupMeasurement[] unpaced = [.. figures.Where(each => each.Offered == 0)];
         var plots = new Multiplot();
         plots.AddPlots(2);

@@ -57,7 +57,7 @@ internal static class GroupReport
     private static GroupMeasurement[] Read(string path) =>
     [
         .. from line in File.ReadLines(path).Select((text, index) => Parse(text, $"{path}:{index + 1}"))
-           // With its results zeroed, a figure identifies the stack and the load.
+           // With its results zeroed, a measurement identifies the stack and the load.
            group line by line.Figure with { Rate = 0, P50 = 0, P99 = 0 } into load
            orderby load.Key.Offered > 0, load.Key.Bytes, load.Key.Senders, load.Key.Window, load.Key.Stack descending
            let rounds = load.GroupBy(each => each.Round, each => each.Figure)
@@ -86,6 +86,7 @@ internal static class GroupReport
 
     private static (int Round, GroupMeasurement Figure) Parse(string line, string location)
     {
+        // The file has the offered rate of one sender, and the measurement has that of all senders together.
         var fields = line.Split(',');
         int[] numbers = [.. fields.Skip(1).Select(text => int.TryParse(text, out var number) ? number : -1)];
         if (numbers is not [var round, var bytes, var senders, var window, var offered, var rate, var p50, var p99]

@@ -64,15 +64,20 @@ internal static class LabCommand
         var scenarios = ScenarioFiles.Load(files, terminal);
         LabStacks.CheckRequirements(
             [.. scenarios.Select(each => each.For(SeedOf(each)))], stack, isComparison: false, terminal);
-        // A scenario may need an earlier release of Ocf. Building it returns an error message, or null on success.
+        // A scenario may need an earlier release of Ocf, which must be built first.
         foreach (var scenario in scenarios)
-            if (EarlierRelease.Of(scenario) is { } release && await release.BuildAsync() is { } buildError)
-                throw new CommandFailure(ExitCode.Unavailable, buildError);
+        {
+            if (EarlierRelease.Of(scenario) is not { } release) continue;
+            var buildError = await release.BuildAsync();
+            if (buildError is not null) throw new CommandFailure(ExitCode.Unavailable, buildError);
+        }
+
         var worst = ExitCode.Success;
         foreach (var (scenario, name) in scenarios.Zip(ResultNames.MakeUnique(scenarios.Select(each => each.Name))))
         {
             var path = Path.GetFullPath(scenario.FileName);
             var logFolder = logs is null ? null : Path.Combine(logs, name);
+            // Launch the hidden command 'ocf real inside' (see CreateInsideCommand).
             var code = await LabLauncher.RunAsync(
                 [
                     "real", "inside", .. reportOptions, "--result-name", name, "--stack", stack.ToArgument(), path,

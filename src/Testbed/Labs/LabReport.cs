@@ -24,8 +24,8 @@ internal static class LabReport
             scenario.Summary,
             new SeedSet([new SeedRange(result.Seed, Count: 1)]),
             GetVerdict(scenario, result),
-            result.Took,
-            result.Took,
+            VirtualTime: result.Took,
+            WallTime: result.Took,
             Events: 0,
             TraceHash: "",
             [
@@ -63,6 +63,7 @@ internal static class LabReport
         if (violation is not null)
             failures.Add(
                 new FailedRun(run.Seed, violation.At, violation.Kind, violation.Explanation, reproduceCommand));
+        // Pending describes a condition that was still unmet when the run ended.
         if (result.Pending is { } pending)
             failures.Add(new FailedRun(run.Seed, run.Took, Kind: null, pending, reproduceCommand));
         var report = new ClaimReport(
@@ -89,11 +90,12 @@ internal static class LabReport
     private static string FormatNote(LabResult result)
     {
         var failovers = result.Values[ResourcesTestbed.FailoverSeconds.Name];
+        var durations = failovers.Select(each => HumanFormat.Duration(TimeSpan.FromMicroseconds(each)));
         var note = failovers.Count == 0
             ? "failover: none"
-            : "failover: "
-                + string.Join(", ", failovers.Select(each => HumanFormat.Duration(TimeSpan.FromMicroseconds(each)))) +
-                " (from the fault until the lost node is off and everything runs)";
+            : "failover: " + string.Join(", ", durations)
+                + " (from the fault until the lost node is off and everything runs)";
+        // Replaced lists the agents for which the lab ran the stock agents Dummy or Stateful instead.
         if (result.Replaced.Count > 0)
             note += $"\nin place of {string.Join(", ", result.Replaced)} ran Dummy or Stateful of resource-agents, " +
                 "unmodified";

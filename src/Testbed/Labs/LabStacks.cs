@@ -6,8 +6,8 @@ using Ocf.Scenarios;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Defines the <c>--stack</c> option, and checks that the machine and the scenarios meet the chosen stack's
-/// requirements.
+/// Defines the <c>--stack</c> option, which chooses the cluster software that a lab runs: Ocf, or Pacemaker with
+/// Corosync. Also checks that the machine and the scenarios meet the chosen stack's requirements.
 /// </summary>
 internal static class LabStacks
 {
@@ -26,10 +26,12 @@ internal static class LabStacks
         IReadOnlyList<Scenario> scenarios, LabStack stack, bool isComparison, Terminal terminal)
     {
         var pacemakerScenarios = stack == LabStack.Pacemaker ? scenarios : [];
-        // Each Missing returns a description of what the machine lacks, or null.
+        // Both calls return a description of what the machine lacks, or null.
         var missing =
             LabLauncher.Missing() ?? (pacemakerScenarios.Count > 0 ? PacemakerLimits.FindMissingTool() : null);
         if (missing is not null) throw new CommandFailure(ExitCode.Unavailable, missing);
+
+        // An obstacle is a description of something in a scenario that the lab or Pacemaker cannot do.
         var labObstacles =
             scenarios.SelectMany(each => isComparison ? LabLimits.Of(each, isComparison: true) : LabLimits.Of(each));
         string[] obstacles = [.. labObstacles, .. pacemakerScenarios.SelectMany(PacemakerLimits.FindUnsupported)];

@@ -4,7 +4,10 @@ using Ocf.Scenarios;
 
 namespace Ocf.TestbedCli;
 
-/// <summary>Runs the labs of a comparison, at most <c>jobs</c> at a time, and collects their recordings.</summary>
+/// <summary>
+/// Runs the labs that compare Ocf with Pacemaker, at most <c>jobs</c> at a time, and collects their recordings. Each
+/// lab plays one scenario on one of the two stacks.
+/// </summary>
 /// <param name="outputFolder">The folder for recordings and logs; null to keep none.</param>
 internal sealed class RecordingLabs(string? outputFolder, int jobs) : IAsyncDisposable
 {
@@ -60,6 +63,7 @@ internal sealed class RecordingLabs(string? outputFolder, int jobs) : IAsyncDisp
         await _slots.WaitAsync();
         try
         {
+            // A lab that is no longer started counts as interrupted.
             var code = ExitCode.Interrupted;
             if (!_isEnding)
             {

@@ -64,6 +64,8 @@ internal sealed record GrayCell(GrayDegradation Degradation, bool IsCoordinator,
     /// <param name="failoverBound">The time that the failover may take.</param>
     public string ToScenarioText(SeedSet seeds, TimeSpan failoverBound)
     {
+        // The last node is the one that dies. In the template, WAY is the kind of degradation, SICK the degraded node,
+        // LOST the dead node, BOARDS the fence devices, and WELL the condition that some healthy node was fenced.
         var isHealthyNodeFencedTerms =
             Enumerable.Range(1, Nodes - 1).Where(node => node != DegradedNode).Select(node => $"fenced(n{node})");
         return EmbeddedScenario.ReadText("Matrix.gray.yaml")

@@ -5,8 +5,9 @@ using Ocf.Sim;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Runs the cells of the gray failure matrix, and the baseline ("quiet") clusters without a degraded node that they are
-/// compared with.
+/// Runs the gray failure matrix, which measures how long the failover from a dead node takes while another node is
+/// degraded. Each cell of the matrix is one kind of degradation in a cluster of one size. A cell is compared with a
+/// baseline: a cluster of the same size without a degraded node.
 /// </summary>
 internal sealed class GrayMatrix(SeedSet seeds, ProgressLine progress, CancellationToken stop)
 {

@@ -4,7 +4,9 @@ using Ocf.Cli;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Writes the gray failure matrix as a Markdown page: first which cells meet their bounds, then all figures.
+/// Writes the gray failure matrix as a Markdown page. A cell of the matrix is one combination of a kind of degradation,
+/// a cluster size and the degraded node's role, and a <see cref="GrayRow"/> holds that cell's results. The page shows
+/// first which cells meet their bounds, and then all figures.
 /// </summary>
 internal static class GrayPage
 {
@@ -44,12 +46,15 @@ internal static class GrayPage
             |---|---|---|---|---|---|---|---|---|
             """);
         foreach (var row in rows)
+        {
+            var p99 = row.GetFailoverPercentile(99);
             page.WriteLine(
                 $"| {row.Cell.Name} | {row.WorstSeed} | {FormatSeconds(row.GetFailoverPercentile(50))} | "
-                + $"{FormatSeconds(row.GetFailoverPercentile(99))} " +
-                $"| {FormatSeconds(row.GetFailoverPercentile(100))} | "
-                + $"{FormatSeconds(row.GetFailoverPercentile(99) - row.Baseline)} | {row.MaxViewCount} " +
-                $"| {HumanFormat.Count(row.HealthyFencedRuns, "run")} | {row.MissedRequirements} |");
+                + $"{FormatSeconds(p99)} "
+                + $"| {FormatSeconds(row.GetFailoverPercentile(100))} | "
+                + $"{FormatSeconds(p99 - row.Baseline)} | {row.MaxViewCount} "
+                + $"| {HumanFormat.Count(row.HealthyFencedRuns, "run")} | {row.MissedRequirements} |");
+        }
     }
 
     /// <summary>

@@ -3,9 +3,15 @@ using static Ocf.TestbedCli.CsvTable;
 
 namespace Ocf.TestbedCli;
 
-/// <summary>Writes the gray failure matrix as CSV, and prints the cells that missed their bounds.</summary>
+/// <summary>
+/// Reports the results of <c>ocf sim matrix</c>, the gray failure matrix. It measures the failover of a dead node while
+/// another node is degraded. A cell of the matrix is one kind of degradation, in one role and one cluster size. Each
+/// <see cref="GrayRow"/> sums up the runs of one cell, which has bounds on its failover time and its number of views.
+/// </summary>
 internal static class GrayReport
 {
+    // "sick" is the kind of degradation, "quiet" is the baseline without a degraded node, "well_fenced_runs" counts the
+    // runs that fenced a healthy node, and "broken" lists the violated invariants.
     private static readonly string[] Header =
     [
         "sick", "role", "nodes", "runs", "failover_p50_s", "failover_p99_s", "failover_max_s", "quiet_p99_s", "bound_s",
@@ -31,6 +37,7 @@ internal static class GrayReport
     public static void WriteCsv(IEnumerable<GrayRow> rows, TextWriter writer) =>
         CsvTable.Write(Header, rows.Select(FormatCsvRow), writer);
 
+    // The calls to Cell(...) format a number for CSV. They are unrelated to row.Cell, the cell of the matrix.
     private static string[] FormatCsvRow(GrayRow row) =>
     [
         row.Cell.Degradation.Name,

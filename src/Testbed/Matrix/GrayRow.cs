@@ -3,12 +3,17 @@ using Ocf.Scenarios;
 
 namespace Ocf.TestbedCli;
 
-/// <summary>Aggregates the runs of one cell, and checks them against the cell's bounds.</summary>
+/// <summary>
+/// One row of the gray failure matrix (<c>ocf sim matrix</c>), whose runs crash one node while another is degraded. A
+/// cell is one kind of degradation in one cluster size. The row aggregates a cell's runs, and checks them against the
+/// cell's bounds on the failover time and on the number of views.
+/// </summary>
 /// <param name="Baseline">The p99 of the failover in a cluster of this size without a degraded node.</param>
 internal sealed record GrayRow(GrayCell Cell, IReadOnlyList<GrayRun> Runs, TimeSpan Baseline)
 {
     private readonly long[] _sortedFailoverTicks = [.. Runs.Select(run => run.Failover.Ticks).Order()];
 
+    /// <summary>The limit on the p99 of the failover time.</summary>
     public TimeSpan Bound => Cell.GetFailoverBound(Baseline);
 
     public long MaxViewCount => Runs.Max(run => run.Views);
@@ -16,7 +21,7 @@ internal sealed record GrayRow(GrayCell Cell, IReadOnlyList<GrayRun> Runs, TimeS
     /// <summary>Runs in which a healthy node was fenced.</summary>
     public int HealthyFencedRuns => Runs.Count(run => run.IsHealthyNodeFenced);
 
-    /// <summary>The standing invariants that were broken.</summary>
+    /// <summary>The ids of the invariants that any run broke, separated by spaces; empty if there are none.</summary>
     public string BrokenInvariants =>
         string.Join(' ', Runs.Select(run => run.BrokenInvariant).Where(id => id != "").Distinct().Order());
 
@@ -25,7 +30,10 @@ internal sealed record GrayRow(GrayCell Cell, IReadOnlyList<GrayRun> Runs, TimeS
     /// <summary>The requirements that the cell missed, worst first; empty if it meets them all.</summary>
     public string MissedRequirements => string.Join(", ", DescribeMisses());
 
-    /// <summary>The seed of the run that best shows the missed requirement.</summary>
+    /// <summary>
+    /// The seed of the run that best shows the missed requirement. A fenced healthy node ranks first, and a broken
+    /// invariant second. Then comes the longest failover if the cell is too slow, and otherwise the most views.
+    /// </summary>
     public ulong WorstSeed => Runs
         .OrderByDescending(run => run.IsHealthyNodeFenced)
         .ThenByDescending(run => run.BrokenInvariant != "")

@@ -8,6 +8,10 @@ namespace Ocf.TestbedCli;
 /// <c>ocf sim matrix</c>: measures the failover of a dead node while another node is degraded, for each kind of
 /// degradation and with the degraded node as coordinator and as ordinary member.
 /// </summary>
+/// <remarks>
+/// A "cell" is one such combination, and "gray" stands for gray failure, which is another term for degraded. A
+/// "baseline" is a cluster of the same size without a degraded node. Its failover time determines a cell's bound.
+/// </remarks>
 internal static class MatrixCommand
 {
     public static Command Create(Terminal terminal)

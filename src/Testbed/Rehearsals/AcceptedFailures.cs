@@ -26,15 +26,17 @@ internal sealed class AcceptedFailures(IReadOnlyList<Acceptance> all)
             [.. RehearsedFault.For(cluster).Select(each => each.Name), RehearsalSwarm.Name, FailureLine.AnyFault];
         var lines = Encoding.UTF8.GetString(InputFiles.ReadBytes(path)).TrimStart('\uFEFF').Split('\n');
         var acceptances = new List<Acceptance>();
-        foreach (var (i, parts) in lines.Select(line => line.Split('#', 2, StringSplitOptions.TrimEntries)).Index())
+        foreach (var (i, line) in lines.Index())
         {
-            if (parts[0] == "") continue;
-            var words = parts[0].Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries);
+            var parts = line.Split('#', 2, StringSplitOptions.TrimEntries);
+            var content = parts[0];
+            if (content == "") continue;
+            var reason = parts.ElementAtOrDefault(1) ?? "";
+            var words = content.Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries);
             var place = $"{path}:{i + 1}";
             if (FindError(words, services, faults) is { } error)
                 throw new CommandFailure(ExitCode.Usage, $"{place}: {error}");
-            acceptances.Add(
-                new Acceptance(new(words[0], words[1], words[2]), parts.ElementAtOrDefault(1) ?? "", place));
+            acceptances.Add(new Acceptance(new FailureLine(words[0], words[1], words[2]), reason, place));
         }
 
         return new AcceptedFailures(acceptances);

@@ -53,7 +53,8 @@ internal sealed class Adviser(
     private readonly Remedies _remedies = new(cluster, origin);
     private readonly FindingAttributor? _attributor = origin is null ? null : new(origin, cluster);
 
-    // These caches are keyed by Remedy.Key.
+    // Each cache saves a repeated translation or rehearsal of the same remedy.
+    // The key is Remedy.Key.
     private readonly Dictionary<string, IReadOnlyList<string>> _commands = [];
     // The value is null if Ocf refuses the changed configuration.
     private readonly Dictionary<string, RehearsedCluster?> _changedClusters = [];
@@ -147,7 +148,10 @@ internal sealed class Adviser(
         return commands;
     }
 
-    /// <summary>Tries the remedies for rows of one fault, and removes from the list each row that is helped.</summary>
+    /// <summary>
+    /// Tries the candidate remedies on the rows of one fault, and returns the advice for those rows. A row that a
+    /// remedy helps is removed from <paramref name="unresolved"/>.
+    /// </summary>
     private IEnumerable<Advice> Advise(List<RehearsalRow> unresolved)
     {
         var rejected = new List<string>();
@@ -158,14 +162,7 @@ internal sealed class Adviser(
         foreach (var remedy in candidates)
         {
             if (unresolved.Count == 0 || Apply(remedy) is not { } changed) continue;
-            // Try the worst seed alone first, because a trial with all seeds is expensive.
-            var worstSeed = unresolved.Select(row => row.WorstOutage).MaxBy(each => each?.Severity)?.Seed ?? 1;
-            var helps = FindImprovedRows(unresolved, changed, SingleSeed(worstSeed), phase: "").Count > 0;
-            // Only a remedy that helps is checked against the other faults, and only a harmless one gets all seeds.
-            var isHarmful = helps && !IsHarmless(remedy, changed);
-            List<(RehearsalRow Before, RehearsalRow After)> improved = [];
-            if (helps && !isHarmful)
-                improved = FindImprovedRows(unresolved, changed, runner.Seeds, $"trying: {remedy.Text}");
+            var (improved, isHarmful) = EvaluateRemedy(remedy, changed, unresolved);
             var (smallestRemedy, gains) = MinimizeRemedy(remedy, improved);
             foreach (var (before, after) in gains)
             {
@@ -176,16 +173,38 @@ internal sealed class Adviser(
             rejected.Add(remedy.Text + (isHarmful ? " (then another fault is not survived)" : ""));
         }
 
+        // No remedy makes the remaining rows recover. Try at least to make them safe, and report the other failures.
         foreach (var advice in AdviseForSafety(unresolved)) yield return advice;
         foreach (var row in unresolved.Where(each => each.HasFailed))
             yield return CreateAdvice(row, after: null, remedy: null, rejected);
     }
 
     /// <summary>
+    /// Rehearses a remedy in three stages of growing cost. Returns the rows that it improves, and whether it was
+    /// rejected because it makes another fault worse.
+    /// </summary>
+    private (List<(RehearsalRow Before, RehearsalRow After)> Improved, bool IsHarmful) EvaluateRemedy(
+        Remedy remedy, RehearsedCluster changed, List<RehearsalRow> unresolved)
+    {
+        List<(RehearsalRow Before, RehearsalRow After)> none = [];
+
+        // 1. Does the remedy help with the worst seed alone?
+        var worstSeed = unresolved.Select(row => row.WorstOutage).MaxBy(each => each?.Severity)?.Seed ?? 1;
+        var helps = FindImprovedRows(unresolved, changed, SingleSeed(worstSeed), phase: "").Count > 0;
+        if (!helps) return (none, false);
+
+        // 2. Does the changed cluster still survive the other faults?
+        if (!IsHarmless(remedy, changed)) return (none, true);
+
+        // 3. Which rows does the remedy improve over all seeds?
+        return (FindImprovedRows(unresolved, changed, runner.Seeds, $"trying: {remedy.Text}"), false);
+    }
+
+    /// <summary>
     /// Looks for a smaller remedy with the same gains. A remedy is built for all rows of a fault, so if only some rows
     /// gain, the part for those rows may suffice.
     /// </summary>
-    private (Remedy Least, List<(RehearsalRow Before, RehearsalRow After)> Gains) MinimizeRemedy(
+    private (Remedy Smallest, List<(RehearsalRow Before, RehearsalRow After)> Gains) MinimizeRemedy(
         Remedy remedy, List<(RehearsalRow Before, RehearsalRow After)> gains)
     {
         if (gains.Count == 0) return (remedy, gains);
@@ -262,8 +281,8 @@ internal sealed class Adviser(
     /// </summary>
     private bool IsHarmless(Remedy remedy, RehearsedCluster changed)
     {
-        // A remedy that turns fencing on or off is not checked. Without fencing, a cluster recovers from everything,
-        // but only by luck, so those results need not be preserved.
+        // A remedy that turns fencing on or off is not checked. A cluster without fencing seems to recover from every
+        // fault, but only by luck. Compared with such results, turning fencing on would always look harmful.
         if (changed.Original.Properties.FencingEnabled != cluster.Original.Properties.FencingEnabled) return true;
         if (_isHarmless.TryGetValue(remedy.Key, out var cached)) return cached;
         var recoveringRowNames = rows.Where(row => row.RecoversSafely).Select(row => row.Name).ToHashSet();
@@ -293,8 +312,8 @@ internal sealed class Adviser(
     {
         if (_changedClusters.TryGetValue(remedy.Key, out var cached)) return cached;
         var changed = cluster.TryApply(remedy);
-        // The victim is the member of a service that the rehearsal kills: the one whose death takes longest to notice.
-        // A remedy that adds a monitor would change that choice, so keep the victim, and thus repeat the same fault.
+        // One fault kills a service's "victim": the member whose death takes longest to notice. A remedy that adds a
+        // monitor would change which member that is. Keep the original victim, so that the same fault is rehearsed.
         foreach (var (before, after) in cluster.Services.Zip(changed?.Services ?? []))
             after.VictimIndex = before.VictimIndex;
         _changedClusters[remedy.Key] = changed;

@@ -11,9 +11,11 @@ namespace Ocf.TestbedCli;
 internal sealed class Assumptions(ClusterConfiguration configuration, RehearsedCluster cluster)
 {
     public IReadOnlyList<string> ListAll() =>
-        [.. ListServiceAssumptions(), .. ListAttributeAssumptions(), .. ListFencingAssumptions()];
+    [
+        .. ListServiceAssumptions(), .. ListUnmanagedAndDisabledAssumptions(), .. ListScopeAssumptions(),
+        .. ListAttributeAssumptions(), .. ListFencingAssumptions(),
+    ];
 
-    // In this class, "is [_, ..] names" tests that a list of names, joined into one string, is not empty.
     private IEnumerable<string> ListServiceAssumptions()
     {
         yield return "A service is up while its agents have it started on a node that clients can reach, with all "
@@ -21,12 +23,14 @@ internal sealed class Assumptions(ClusterConfiguration configuration, RehearsedC
         yield return "A downtime sums all outages of a run, including a move back to a node that has rebooted.";
         yield return "A service outlives the cluster process of its node, until that is fenced. "
             + "A stop that fails returns an error; one that hangs adds its 'stop-timeout'.";
-        if (JoinServiceIds(each => each is { IsReplicated: true, NeedsPrimary: false }) is [_, ..] clones)
+        var clones = JoinServiceIds(each => each is { IsReplicated: true, NeedsPrimary: false });
+        if (clones != "")
             yield return $"{clones}: up while any one instance is. A quorum among the instances is not modelled.";
-        if (JoinServiceIds(each => each.Members.Any(member => member.AgentType is "podman" or "docker"))
-            is [_, ..] containers)
+        var containers = JoinServiceIds(each => each.Members.Any(member => member.AgentType is "podman" or "docker"));
+        if (containers != "")
             yield return $"{containers}: only the containers are rehearsed, not a start or a promotion inside them.";
-        if (JoinServiceIds(each => each.NeedsPrimary && !HasModelOfData(each.Members.First())) is [_, ..] primaries)
+        var primaries = JoinServiceIds(each => each.NeedsPrimary && !HasModelOfData(each.Members.First()));
+        if (primaries != "")
             yield return $"{primaries}: up while an instance is promoted. Every replica is in sync and may take over, "
                 + "and a former primary returns without an operator. The real agent may refuse both.";
         foreach (var each in configuration.Colocations)
@@ -38,25 +42,42 @@ internal sealed class Assumptions(ClusterConfiguration configuration, RehearsedC
                 yield return $"{each.Dependent}: up even while {each.Primary} has no primary. Clients need both.";
         }
 
-        if (JoinServiceIds(each => each.UsesDlm) is [_, ..] locking)
+        // The DLM is the Linux kernel's distributed lock manager, which cluster file systems use.
+        var locking = JoinServiceIds(each => each.UsesDlm);
+        if (locking != "")
             yield return $"{locking}: blocked on all nodes from the loss of one until its fencing is confirmed, "
                 + "and without quorum, as the kernel's DLM is. The replay of a journal comes on top. "
                 + "A real node that returns before its fencing is fenced all the same.";
         if (KernelDlm.ExplainWeakFencing(configuration) is { } objection)
             yield return $"The DLM is rehearsed as running, but would not start on Ocf: {objection}.";
+    }
+
+    private IEnumerable<string> ListUnmanagedAndDisabledAssumptions()
+    {
         var unmanaged =
             configuration.Groups.Where(each => !each.IsLookedAfter || configuration.Properties.MaintenanceMode);
-        if (Rehearsal.FormatList(unmanaged.Select(ClientService.GetServiceId)) is [_, ..] ids)
+        var ids = Rehearsal.FormatList(unmanaged.Select(ClientService.GetServiceId));
+        if (ids != "")
             yield return $"{ids}: rehearsed as managed. While unmanaged or in maintenance, nothing is recovered.";
         var rehearsedIds = cluster.Services.Select(each => each.Id);
         var disabledIds = configuration.Groups.Select(ClientService.GetServiceId).Except(rehearsedIds);
-        if (Rehearsal.FormatList(disabledIds) is [_, ..] disabled)
+        var disabled = Rehearsal.FormatList(disabledIds);
+        if (disabled != "")
             yield return $"{disabled}: disabled, and not rehearsed.";
         // StartedMembers counts the members of a group that come before its first disabled one.
         foreach (var group in configuration.Groups.Where(each => each is { Started: true, StartedMembers: > 0 }))
-            if (group.Members.Skip(group.StartedMembers).Select(each => each.Id).ToList() is [var first, ..] idle)
+        {
+            var idle = group.Members.Skip(group.StartedMembers).Select(each => each.Id).ToList();
+            if (idle is [var first, ..])
                 yield return $"{Rehearsal.FormatList(idle)}: never started, because {first} is disabled. "
                     + $"{group.Id} counts as up while the members before {first} run.";
+        }
+    }
+
+    /// <summary>Lists the cases that the rehearsal does not try separately, or not at all.</summary>
+    private IEnumerable<string> ListScopeAssumptions()
+    {
+        // With many services, one run injects the fault into several of them at once.
         if (cluster.RunningServices.Count > RehearsedFault.MaxSeparateServices)
             yield return "Independent services of a node die, or fail to stop, in one run. One alone may be quicker.";
         if (configuration.Tickets.Count > 0)
@@ -73,9 +94,13 @@ internal sealed class Assumptions(ClusterConfiguration configuration, RehearsedC
                 + (each.Promoted is null ? "" : $", and to {each.Promoted} where it is promoted")
                 + (each.Unreachable is null ? "." : $", and to {each.Unreachable} on a node without its route.");
         foreach (var clone in configuration.Resources.Where(each => each.IsPromotable))
+        {
             // A rule makes these resources prefer the node of the clone's primary, but does not ban other nodes.
-            if (Rehearsal.FormatList(rules.AttractedTo(clone)) is [_, ..] attracted)
+            var attracted = Rehearsal.FormatList(rules.AttractedTo(clone));
+            if (attracted != "")
                 yield return $"{attracted}: up even while {clone.Id} has no primary. Clients need both.";
+        }
+
         foreach (var (name, value) in cluster.AssumedAttributes)
             yield return $"Nothing known sets {name}, which a rule needs. It is taken as {value} on all nodes.";
         foreach (var name in rules.Unknown)
@@ -95,15 +120,21 @@ internal sealed class Assumptions(ClusterConfiguration configuration, RehearsedC
             yield return "Without fencing, one node of a pair cannot commit node attributes alone. "
                 + "An agent waits two tokens for each write, and a real one may write often, or fail.";
         if (!configuration.Properties.FencingEnabled) yield break;
-        if (JoinDeviceIds(DeviceKinds.IsManagementBoard) is [_, ..] boards)
+        var boards = JoinDeviceIds(DeviceKinds.IsManagementBoard);
+        if (boards != "")
             yield return $"{boards}: a management board loses power with its node, and then confirms nothing.";
-        if (JoinDeviceIds(each => each.IsCloud() || each.IsHostManager()) is [_, ..] clouds)
+        var clouds = JoinDeviceIds(each => each.IsCloud() || each.IsHostManager());
+        if (clouds != "")
             yield return $"{clouds}: the API always answers, also for a machine that is lost.";
-        if (JoinDeviceIds(each => each.Cuts == FencingScope.Storage) is [_, ..] paths)
+        // Once a node is cut off from its storage, its resources count as stopped, with the exceptions below.
+        var paths = JoinDeviceIds(each => each.Cuts == FencingScope.Storage);
+        if (paths != "")
             yield return $"{paths}: all but addresses and replicated databases count as ended with the storage.";
-        if (JoinDeviceIds(each => each is { Cuts: FencingScope.Network, Resources: [] }) is [_, ..] ports)
+        var ports = JoinDeviceIds(each => each is { Cuts: FencingScope.Network, Resources: [] });
+        if (ports != "")
             yield return $"{ports}: the storage of a node is taken to be behind the port that is shut.";
-        if (JoinDeviceIds(each => each.IsKdump) is [_, ..] dumps)
+        var dumps = JoinDeviceIds(each => each.IsKdump);
+        if (dumps != "")
             yield return $"{dumps}: confirms only a kernel panic, after a guessed 10 to 20 s. "
                 + "Any other loss of a node costs its whole timeout.";
         foreach (var device in configuration.Fencing)

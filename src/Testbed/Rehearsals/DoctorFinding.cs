@@ -39,6 +39,7 @@ internal sealed record DoctorFinding(Finding Finding, Attribution? Whose, IReadO
     private static Attribution DetermineAttribution(string kind, XElement? element, PacemakerOrigin origin) =>
         kind switch
         {
+            // The import skipped some commands of the input, so no finding can be attributed with certainty.
             _ when origin.HasOmittedCommands => new(FindingOwner.Undecided, PacemakerOrigin.OmittedCommandReason),
             "quorum-ignored" when origin.Cluster is { Properties.FencingEnabled: true, Quorum.TwoNode: false } =>
                 new(FindingOwner.OnlyPacemaker, "Ocf fences only with quorum"),

@@ -1,7 +1,8 @@
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// A failure of a rehearsal, written as the three words with which a user lists it in an accept file.
+/// A failure of a rehearsal, written as one line of three words, such as <c>web * down</c>. A user lists such lines in
+/// an "accept file" to say that these failures are known and tolerated.
 /// </summary>
 /// <param name="Subject">A service, or the invariant that random faults violate.</param>
 internal sealed record FailureLine(string Subject, string Fault, string Outcome)
@@ -16,16 +17,22 @@ internal sealed record FailureLine(string Subject, string Fault, string Outcome)
     public static readonly string[] Outcomes = [Down, SometimesDown, Unsafe, NeverRan, TooSlow];
 
     /// <summary>
-    /// Returns the failures of a row. A row that is both unsafe and down has two, so that accepting one does not hide
-    /// the other.
+    /// Returns the failures of a report row, which sums up all runs of one fault on one service. A row that is both
+    /// unsafe and down gives two failures, so that accepting one does not hide the other.
     /// </summary>
     public static IEnumerable<FailureLine> FromRow(RehearsalRow row)
     {
         var service = row.Service.Id;
         var fault = row.Fault.Name;
-        if (row.WorstOutage is null || row.NeverRanSeeds is not []) yield return new(service, AnyFault, NeverRan);
-        if (row.WorstOutage?.Broken is not null) yield return new(service, fault, Unsafe);
-        if (row.UnrecoveredRuns > row.NeverRanSeeds.Length)
+        var neverRanInSomeRun = row.WorstOutage is null || row.NeverRanSeeds is not [];
+        if (neverRanInSomeRun) yield return new(service, AnyFault, NeverRan);
+
+        var violatesInvariant = row.WorstOutage?.Broken is not null;
+        if (violatesInvariant) yield return new(service, fault, Unsafe);
+
+        // The unrecovered runs include those in which the service never ran, which are reported above.
+        var stayedDownAfterFault = row.UnrecoveredRuns > row.NeverRanSeeds.Length;
+        if (stayedDownAfterFault)
             yield return new(service, fault, row.UnrecoveredRuns == row.Runs ? Down : SometimesDown);
         if (row.IsTooSlow) yield return new(service, fault, TooSlow);
     }

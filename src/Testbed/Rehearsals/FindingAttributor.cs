@@ -13,10 +13,15 @@ namespace Ocf.TestbedCli;
 /// Ocf.
 /// </summary>
 /// <remarks>
-/// Pacemaker is not simulated, so each answer needs evidence from its configuration (the CIB). A finding applies to
-/// both if both stacks have the rule behind it, and the import changed nothing that the rule reads. It applies only to
-/// Ocf if the CIB has a setting that avoids it. Anything else stays undecided. The <c>UndecidedIf…</c> methods return
-/// null if the import changed nothing, so <c>UndecidedIf…() ?? Both(…)</c> reads "both, unless the import differs".
+/// A finding is an outage, a slow recovery or a violated invariant that the rehearsal saw in Ocf. Pacemaker is not
+/// simulated, so each answer needs evidence from its configuration (the CIB). There are three answers:
+/// <list type="bullet">
+/// <item>Both: the two stacks share the rule behind the finding, and the import changed nothing that it reads.</item>
+/// <item>Only Ocf: the CIB has a setting with which Pacemaker avoids the finding.</item>
+/// <item>Undecided: anything else.</item>
+/// </list>
+/// The import leaves a "remark" for each thing that it changed or assumed. The <c>UndecidedIf…</c> methods return null
+/// if no remark matters, so <c>UndecidedIf…() ?? Both(…)</c> reads "both, unless the import differs".
 /// </remarks>
 internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster cluster)
 {
@@ -29,21 +34,22 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
     private readonly ClusterConfiguration _configuration = cluster.Original;
 
     /// <summary>
-    /// Attributes the worst outage of a row (one fault on one service), by the rule that fits its cause. The cause
-    /// <see cref="OutageCause.None"/> means that the service came back, so the finding is a slow recovery. A row
-    /// without an outage is a service that never ran.
+    /// Attributes the worst outage of a row (one fault on one service), by the rule that fits its cause.
     /// </summary>
     /// <param name="remedy">The remedy that helps; null if none does.</param>
     public Attribution Attribute(RehearsalRow row, Remedy? remedy) => row.WorstOutage switch
     {
         _ when origin.HasOmittedCommands => Undecided(PacemakerOrigin.OmittedCommandReason),
-        { Broken: { } broken } => AttributeViolation(broken.Promise),
+        { Broken: { } violation } => AttributeViolation(violation.Promise),
+        // The service came back (cause None) after a resource was killed, so the finding is that this took long.
         { Cause: OutageCause.None } when row.Fault.IsDeath => AttributeSlowMonitor(row),
         { Cause: OutageCause.Recurs or OutageCause.NeverRan } => Undecided(TimingReason),
         { Cause: OutageCause.NotStarted } when AttributeResourceFailure(row, remedy) is { } attribution => attribution,
         // The remaining rules need all nodes, devices and constraints, which a partial input may lack.
         _ when origin.IsPartial => Undecided(PacemakerOrigin.PartialInputReason),
+        // No outage was measured, because the service did not run in any of the runs.
         null => AttributeNeverStarted(row.Service),
+        // The service came back after another fault, so the finding is that the fencing took long.
         { Cause: OutageCause.None } => AttributeSlowFencing(remedy),
         { Cause: OutageCause.Unfenced } => AttributeUnfenced(row),
         { Cause: OutageCause.NoQuorum } when !_configuration.Quorum.TwoNode => AttributeQuorumLoss(row, remedy),
@@ -98,6 +104,7 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
     private Attribution AttributeSlowMonitor(RehearsalRow row) =>
         origin.PrimitiveOf(row.Service.Victims.First().Id) switch
         {
+            // The CIB has no such resource, so the import has created it.
             null => Undecided("the import has chosen this monitor"),
             var victim when origin.MonitorsOf(victim).Any(origin.IsGuess) =>
                 Undecided("the interval is assumed, because pcs takes it from the agent"),
@@ -128,11 +135,12 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
         if (Requires(row.Service, "nothing")) return OnlyOcf("Pacemaker obeys 'requires' and runs it without quorum");
         if (origin.Option("no-quorum-policy") != "ignore")
             return UndecidedIfQuorumDiffers() ?? Both("Corosync counts the same votes");
-        // The existing devices are taken to suffice if only the network has failed, or if a remedy helps in Ocf without
-        // adding a device.
+        // Pacemaker's devices are assumed to confirm the fencing in two cases: only the network has failed, or Ocf's
+        // remedy works without a further device.
         var isNetworkFault = row.Fault.Name is "network" or "split";
-        var canFence = isNetworkFault
-            || (remedy is not null && !remedy.Fixes.Any(each => each is Fix.AddPowerSwitch or Fix.AddWatchdogs));
+        var remedyNeedsNoDevice =
+            remedy is not null && !remedy.Fixes.Any(each => each is Fix.AddPowerSwitch or Fix.AddWatchdogs);
+        var canFence = isNetworkFault || remedyNeedsNoDevice;
         return canFence
             ? OnlyOcf(IgnoreReason)
             : Undecided($"{IgnoreReason}, but only if a device confirms the fencing");
@@ -159,6 +167,7 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
     private Attribution? AttributeResourceFailure(RehearsalRow row, Remedy? remedy)
     {
         var member = row.Fault.TargetsIn(row.Service).First();
+        // If the CIB lacks the resource, an empty element stands in for it.
         var primitive = origin.PrimitiveOf(member.Id) ?? new XElement("primitive");
         var stopOperations = _files.GetOperations(primitive).Where(each => GetAttribute(each, "name") == "stop");
         // The fault "stop" makes the member's stop fail, "death" kills it, and "route" cuts its node off from clients.
@@ -184,6 +193,7 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
             UndecidedIfChanged(origin.FindPlacementRemark([row.Service])) ?? Both(reason);
     }
 
+    /// <summary>Attributes a service that never ran in Ocf, by planning its start with Pacemaker's rules.</summary>
     private Attribution AttributeNeverStarted(RehearsedService service)
     {
         if (_placement.Starts(service, _configuration.AllNodes))
@@ -192,6 +202,7 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
         if (new Bans(cluster.Cluster).AllowedNodes(service).IsEmpty)
             return UndecidedIfChanged(origin.FindPlacementRemark(service.Dependencies))
                 ?? Both("Pacemaker obeys the same constraints");
+        // MayStart also tries each node as the only one that can be promoted, whereas Starts scores all nodes alike.
         if (_placement.MayStart(service, _configuration.AllNodes)) return Undecided(PromotionReason);
         // FixedFacts.Decide is true of a rule that reads only a node's name or kind. Any other rule is dynamic.
         var hasDynamicRules = _configuration.Locations.Any(each => !each.Rules.All(FixedFacts.Decide)
@@ -210,10 +221,11 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
         var isConfined = outage.Cause == OutageCause.Confined;
         var change = origin.FindPlacementRemark(service.Dependencies);
         var mayStart = _placement.MayStart(service, outage.Remaining);
-        // That Pacemaker would not start the service is evidence only if the fault is the reason. It is if the service
-        // starts with all nodes, or if constraints that the import has not changed exclude the remaining nodes.
         if (!mayStart)
         {
+            // Pacemaker would leave the service down too. That counts only if the loss of nodes is the reason: either
+            // the service does start when all nodes are up, or the constraints exclude the remaining nodes ("confined")
+            // and the import has not changed those constraints.
             var isConfinedInCibToo = isConfined && change is null;
             if (_placement.Starts(service, _configuration.AllNodes) || isConfinedInCibToo)
                 return Both("by Pacemaker's rules none of the remaining nodes may run it either");
@@ -250,12 +262,10 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
             _configuration.Fencing.FirstOrDefault(each => each.Id == NameSanitizer.Sanitize(IdOf(device)));
     }
 
-    /// <summary>
-    /// Returns "undecided" if Pacemaker may try the devices in another order, else null. Pacemaker 2.1.5 may time out
-    /// even on a watchdog that is a level of its own.
-    /// </summary>
+    /// <summary>Returns "undecided" if Pacemaker may try the devices in another order, else null.</summary>
     private Attribution? UndecidedIfOrderDiffers()
     {
+        // Pacemaker 2.1.5 may time out before it uses the watchdog, even if that has a fencing level of its own.
         if (_configuration.Fencing.Any(each => each.Agent == FencingDevice.WatchdogAgent))
             return Undecided("Ocf turns to the watchdog when a device fails, and Pacemaker may never do so");
         // A level that is not in the topology is implicit: a node without configured levels gets one for each device.

@@ -6,9 +6,13 @@ using static Ocf.Pacemaker.ClusterFiles;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Translates one remedy into the commands that make the same change in the Pacemaker cluster. A call of
-/// <c>_script.Add</c> with two texts gives the command for pcs and for crmsh, and only one of them is printed.
+/// Translates one remedy of a rehearsal into the commands that make the same change in the Pacemaker cluster from which
+/// the rehearsed cluster was imported. A remedy consists of one or more fixes.
 /// </summary>
+/// <remarks>
+/// The administrator uses either pcs or crmsh. A call of <c>_script.Add</c> with two texts gives the command for each
+/// tool, and only one of them is printed. A text that begins with '#' is an instruction for the administrator.
+/// </remarks>
 internal sealed class FixCommands(PacemakerOrigin origin)
 {
     private readonly PacemakerScript _script = new(origin);
@@ -109,8 +113,10 @@ internal sealed class FixCommands(PacemakerOrigin origin)
         string[] parameters = [.. access, $"pcmk_host_map={string.Join(';', ports)}"];
         if (isPdu) _script.Add($"# fill in PDU_ADDRESS, COMMUNITY and each OUTLET");
         else _script.Add($"# fill in each INSTANCE, and add the region and credentials that {PowerAgent} needs");
+        // A partial input lists no nodes, so the import has had to assume them.
         if (origin.IsPartial) _script.Add($"# the nodes are assumed: write yours, and a delay only if they are two");
-        if (Remedies.CanRace(origin.Cluster))
+        var canNodesFenceEachOther = Remedies.CanRace(origin.Cluster);
+        if (canNodesFenceEachOther)
         {
             _script.Add($"# the delay keeps the two nodes from fencing each other; it needs Pacemaker 2.1.2 or later");
             var first = origin.NameOf(origin.Cluster.MemberNodes.Lowest);
@@ -140,6 +146,7 @@ internal sealed class FixCommands(PacemakerOrigin origin)
                 (Target: levelsOfTarget.Key, Index: levelsOfTarget.Max(each => each.Index) + 1, Devices: id)).ToList();
         foreach (var node in cluster.AllNodes)
         {
+            // crmsh writes a node as "NAME:", as in TargetOf.
             var target = origin.NameOf(node) + (origin.UsesCrm ? ":" : "");
             var hasLevels = cluster.Topology.Any(each => each.Target == node)
                 || existingLevels.Exists(level => level.Target == target);
@@ -150,16 +157,21 @@ internal sealed class FixCommands(PacemakerOrigin origin)
                 cluster.Fencing.Where(each => !each.Targets.Contains(node)).Select(each => each.Id);
             var devices = _files.FenceDevices.Select(IdOf)
                 .Where(each => !devicesOfOtherNodes.Contains(NameSanitizer.Sanitize(each)));
+            // Give each of these devices a level of its own, counted from 1. The new device gets the last level.
             newLevels.AddRange(devices.Append(id).Select((device, i) => (target, i + 1, device)));
+        }
+
+        if (!origin.UsesCrm)
+        {
+            newLevels.ForEach(each => _script.Add($"pcs stonith level add {each.Index} {each.Target} {each.Devices}"));
+            return;
         }
 
         // crmsh takes the whole topology at once: each target, followed by the devices of its levels in order.
         var topology = existingLevels.Concat(newLevels).OrderBy(each => each.Index)
             .GroupBy(each => each.Target, each => each.Devices)
             .SelectMany(levelsOfTarget => levelsOfTarget.Prepend(levelsOfTarget.Key));
-        if (!origin.UsesCrm)
-            newLevels.ForEach(each => _script.Add($"pcs stonith level add {each.Index} {each.Target} {each.Devices}"));
-        else if (existingLevels.Count == 0) _script.Add($"crm configure fencing_topology {topology}");
+        if (existingLevels.Count == 0) _script.Add($"crm configure fencing_topology {topology}");
         else _script.Add($"echo fencing_topology {topology} | crm configure load update -");
     }
 
@@ -174,8 +186,9 @@ internal sealed class FixCommands(PacemakerOrigin origin)
     }
 
     /// <summary>
-    /// Writes the commands that enable SBD. Its timeout must exceed the 30 s for which a quorum device may hold up
-    /// Corosync (<c>sync_timeout</c>), and Pacemaker must wait twice as long as SBD.
+    /// Writes the commands that enable SBD, Pacemaker's watchdog daemon. A quorum device may hold up Corosync for 30 s
+    /// (<c>sync_timeout</c>), so with such a device SBD's timeout must be longer than that. Pacemaker must wait at
+    /// least twice as long as SBD.
     /// </summary>
     private void AddWatchdogs(TimeSpan timeout)
     {
@@ -205,6 +218,7 @@ internal sealed class FixCommands(PacemakerOrigin origin)
     /// </summary>
     private void SetQuorumFlag(string key)
     {
+        // A partial input lists no nodes, so the import has had to assume them.
         if (origin.IsPartial) _script.Add($"# the nodes are assumed: do this only if they are two");
         _script.Add($"# with the cluster stopped:");
         if (origin.UsesCrm) _script.Add($"crm corosync set quorum.{key} 1 && crm corosync push");
@@ -220,26 +234,28 @@ internal sealed class FixCommands(PacemakerOrigin origin)
     {
         var isShared = origin.Cluster.Fencing.Any(each => each.Id == delay.Device && each.Targets.Count > 1);
         if (isShared) _script.Add($"# a delay for one node needs Pacemaker 2.1.2 or later");
-        _script.SetParameter(
-            device, "pcmk_delay_base", (isShared ? $"{origin.NameOf(delay.Winner)}:" : "") + Seconds(delay.Time));
+        // On a device that fences several nodes, "NODE:DELAY" limits the delay to the node that should survive.
+        var nodePrefix = isShared ? $"{origin.NameOf(delay.Winner)}:" : "";
+        _script.SetParameter(device, "pcmk_delay_base", nodePrefix + Seconds(delay.Time));
         if (_files.FindParameterValue(device, "pcmk_delay_max") is not null)
             _script.SetParameter(device, "pcmk_delay_max", null);
     }
 
+    /// <summary>Sets <c>on-fail</c> on each operation of the action, and adds an operation if there is none.</summary>
     private void SetOnFail(XElement primitive, Fix.SetOnFail response)
     {
         var value = $"{response.OnFail}".ToLowerInvariant();
         var defaultOperation =
             new XElement("op", new XAttribute("name", response.Action), new XAttribute("interval", "0s"));
         var operations = _files.GetOperations(primitive).Where(each => GetAttribute(each, "name") == response.Action);
-        foreach (var operation in operations.DefaultIfEmpty(defaultOperation)
-            .Where(each => GetAttribute(each, "on-fail") != value))
-            _script.UpdateOperation(primitive, operation, "on-fail", value);
+        var operationsToChange =
+            operations.DefaultIfEmpty(defaultOperation).Where(each => GetAttribute(each, "on-fail") != value);
+        foreach (var operation in operationsToChange) _script.UpdateOperation(primitive, operation, "on-fail", value);
     }
 
     /// <summary>
     /// Removes the bans of a service. A constraint that has other resources or further rules is edited instead of
-    /// deleted.
+    /// deleted. A ban that is left over from a manual move is removed with the tool's <c>clear</c> command.
     /// </summary>
     private void Unban(Fix.Unban unban)
     {
@@ -257,9 +273,10 @@ internal sealed class FixCommands(PacemakerOrigin origin)
         }
     }
 
+    /// <summary>Allows a service on more nodes of an opt-in cluster, where it runs only with a positive score.</summary>
     private void Admit(Fix.Admit admit)
     {
-        // The first part is the service's outermost resource. In an opt-in cluster any positive score admits a node.
+        // The first part is the service's outermost resource, such as its group or clone.
         foreach (var id in origin.PartsOf(admit.Service).Take(1).Select(IdOf))
         foreach (var node in admit.Nodes.Select(origin.NameOf))
             _script.Add(

@@ -28,6 +28,7 @@ internal static class Hazards
     public static string? FindCause(
         PromiseResult broken, ClusterConfiguration cluster, RehearsedService? service = null)
     {
+        // A rehearsal refuses exemptions for these invariants. This is the one that would otherwise have applied.
         var exemption = broken.Violation?.RefusedExemption;
         var settings = UnsafeSetting.FindAll(cluster).Where(each => each.BrokenInvariants.Contains(broken.Promise.Id))
             .Where(each => each.Resource is null || service?.Uses(each.Resource) != false).ToList();

@@ -33,22 +33,24 @@ internal enum OutageCause
     NeverRan,
 }
 
-/// <summary>The effect of one run on one service.</summary>
+/// <summary>The effect of one run of a rehearsal on one service: when the service was down, and why.</summary>
+/// <param name="Cell">The simulated case to which the run belongs: one fault on one node.</param>
 /// <param name="NodesBeforeFault">The nodes on which the service ran just before the fault.</param>
 /// <param name="Spans">The intervals in which the service was down, in ticks.</param>
 internal sealed record Outage(
     RehearsalCell Cell, RehearsedService Service, ulong Seed, NodeSet NodesBeforeFault, TimeSpan FaultAt,
     (long From, long Until)[] Spans)
 {
+    /// <summary>Why the service has not recovered; <see cref="OutageCause.None"/> if it has.</summary>
     public OutageCause Cause { get; init; }
 
-    /// <summary>What the status says of a service that is still down.</summary>
+    /// <summary>The explanation that the cluster's status gives for a service that is still down; else null.</summary>
     public string? Obstacle { get; init; }
 
-    /// <summary>The first safety invariant that the run violated.</summary>
+    /// <summary>The first safety invariant that the run violated, whichever service is to blame; or null.</summary>
     public PromiseResult? BrokenInRun { get; init; }
 
-    /// <summary>The first violated invariant that this service is blamed for.</summary>
+    /// <summary>The first violated invariant that this service is blamed for; or null.</summary>
     public PromiseResult? Broken { get; init; }
 
     /// <summary>The nodes that could still run something at the end.</summary>
@@ -57,20 +59,25 @@ internal sealed record Outage(
     public bool WasFenced { get; init; }
 
     /// <summary>
-    /// Whether the downtime included a boot. A reset node that rejoins ends the wait for its watchdog.
+    /// Whether a node finished booting while the service was down. The downtime may then depend on the boot time,
+    /// because the wait for a node's watchdog ends as soon as the node rejoins after its reset.
     /// </summary>
     public bool AwaitedBoot { get; init; }
 
+    /// <summary>Whether the service has failed to recover by the end of the run.</summary>
     public bool IsLost => Cause != OutageCause.None;
 
     public TimeSpan Downtime => new(Spans.Sum(span => span.Until - span.From));
 
-    /// <summary>A sort key for outages, by which the worst comes last.</summary>
+    /// <summary>
+    /// A sort key by which the worst outage comes last. A violated invariant is worst, then a service that does not
+    /// recover, then the longest downtime.
+    /// </summary>
     public (bool, TimeSpan) Severity => (Broken is not null, IsLost ? TimeSpan.MaxValue : Downtime);
 
     /// <summary>
-    /// Attributes a violation to all services of its run if no measured service is blamed for any, as with a lost
-    /// configuration change. Otherwise the fault would pass as safe.
+    /// If no service is blamed for a violated invariant, blames each violation on all services of its run. Some
+    /// violations concern no service, such as a lost configuration change, and the fault would otherwise pass as safe.
     /// </summary>
     /// <param name="outages">All outages of one fault.</param>
     public static IEnumerable<Outage> AttributeViolations(IReadOnlyList<Outage> outages) =>

@@ -21,9 +21,13 @@ internal sealed class PacemakerPlacement(PacemakerOrigin origin, RehearsedCluste
     /// the promotion scores, so a plan in which all nodes have the same score is no evidence that the service stays
     /// down. Each node is therefore also tried as the only one with a score.
     /// </summary>
-    public bool MayStart(RehearsedService service, NodeSet nodes) => Starts(service, nodes)
-        || (origin.Files.Primitives.Any(origin.IsPromotable)
-            && !nodes.Where(node => Starts(service, nodes, scoredNodes: NodeSet.Of(node))).IsEmpty);
+    public bool MayStart(RehearsedService service, NodeSet nodes)
+    {
+        if (Starts(service, nodes)) return true;
+        if (!origin.Files.Primitives.Any(origin.IsPromotable)) return false;
+        var workingChoices = nodes.Where(node => Starts(service, nodes, scoredNodes: NodeSet.Of(node)));
+        return !workingChoices.IsEmpty;
+    }
 
     /// <param name="scoredNodes">The nodes on which the instances have a promotion score.</param>
     private bool Starts(RehearsedService service, NodeSet nodes, NodeSet scoredNodes)
@@ -34,7 +38,8 @@ internal sealed class PacemakerPlacement(PacemakerOrigin origin, RehearsedCluste
             _plans[(nodes, scoredNodes)] = plan;
         }
 
-        // The service counts as started if its last member is placed, and is promoted where that is needed.
+        // The service counts as started if its last member is placed, and is promoted where that is needed. Find that
+        // member's id in the CIB. If the member has no primitive there, use the last primitive of the whole service.
         var lastPrimitive =
             origin.PrimitiveOf(service.LastMembers.First().Id) ?? origin.PartsOf(service.Id).LastOrDefault();
         var id = lastPrimitive is null ? service.Id : ClusterFiles.IdOf(lastPrimitive);
@@ -51,7 +56,9 @@ internal sealed class PacemakerPlacement(PacemakerOrigin origin, RehearsedCluste
         var input = origin.Input;
         var rules = new RuleAttributes(cluster.Original);
         var activeNodeNames = nodes.Select(origin.NameOf);
-        // The attributes as they would be once all agents run. "master-ID" is the promotion score of a primitive.
+        // The node attributes once all agents run: those that the rehearsal assumes, those that the agents set (with
+        // the value for the promoted role, if there is one), and an arbitrary positive promotion score, which Pacemaker
+        // reads from "master-ID", for each promotable primitive.
         KeyValuePair<string, string>[] attributes =
         [
             .. cluster.AssumedAttributes,

@@ -27,6 +27,7 @@ internal sealed record Rehearsal(
 
     public IReadOnlyList<DoctorFinding> DoctorFindings { get; private init; } = [];
 
+    /// <summary>The assumptions that the simulation makes about the cluster, as texts for the report.</summary>
     public IReadOnlyList<string> Assumed => new Assumptions(Source.Cluster, Cluster).ListAll();
 
     /// <summary>The durations that the simulation uses, and where each comes from.</summary>
@@ -39,8 +40,12 @@ internal sealed record Rehearsal(
     /// <param name="minutes">How long random faults are tried; null for once with each seed.</param>
     public static Rehearsal Perform(RehearsedInput input, KnownTimes known, RehearsalRunner runner, double? minutes)
     {
+        // Pacemaker gives neither node of a pair a head start in a fence race, so an imported cluster gets none.
+        var isImported = input.Origin is not null;
         var cluster =
-            RehearsedCluster.Prepare(input.Source.Cluster, known with { DisablesPairLead = input.Origin is not null });
+            RehearsedCluster.Prepare(input.Source.Cluster, known with { DisablesPairLead = isImported });
+
+        // Measure each service's downtime under each single fault.
         var faults = RehearsedFault.For(cluster.Original).ToList();
         var measured = faults.SelectMany((fault, i) =>
                 runner.Run(cluster, fault, runner.Seeds, $"fault {i + 1} of {faults.Count}: {fault.Title}"))
@@ -49,6 +54,8 @@ internal sealed record Rehearsal(
         var rows = cluster.Services.SelectMany(service => measured.Contains(service)
             ? measured[service]
             : faults.Select(fault => new RehearsalRow(cluster, service, fault, outages: []))).ToList();
+
+        // Run random faults. With a time limit, use seeds from 1 upward until the time is over, but at least one.
         var swarm = new RehearsalSwarm(cluster, runner.Seeds, cluster.SettleTime);
         var clock = Stopwatch.StartNew();
         var seeds = minutes is null
@@ -56,6 +63,8 @@ internal sealed record Rehearsal(
             : new SeedSet([new SeedRange(First: 1, int.MaxValue)]).All()
                 .TakeWhile(seed => seed == 1 || clock.Elapsed.TotalMinutes < minutes);
         runner.Run(swarm, seeds, (long)runner.Seeds.Count, "random faults");
+
+        // Search for remedies, both for the single faults and for the failures under random faults.
         var adviser = new Adviser(cluster, rows, runner, input.Origin);
         var advice = adviser.Advise();
         swarm.Failures = swarm.Failures.ConvertAll(adviser.Advise);

@@ -6,9 +6,9 @@ using Ocf.Sim;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Builds and runs the scenario for one fault on one node, and measures the outage of each of the given services. The
-/// cluster first settles, and the fault then strikes at a time that the seed picks within a window. The run ends when
-/// nothing has changed for long enough.
+/// One cell of a rehearsal: one fault on one node. It builds and runs the scenario for that fault, and measures the
+/// outage of each of the given services. The cluster first settles, and the fault then strikes at a time that the seed
+/// picks within a window. The run ends when nothing has changed for long enough.
 /// </summary>
 internal sealed class RehearsalCell(
     RehearsedCluster cluster, RehearsedFault fault, IReadOnlyList<RehearsedService> services, NodeId node)
@@ -18,7 +18,7 @@ internal sealed class RehearsalCell(
 
     private static readonly TimeSpan ShortestBoot = new WorldOptions().BootTime.First;
 
-    /// <summary>Longer intervals and failure timeouts are not waited for.</summary>
+    /// <summary>Monitor intervals and failure timeouts longer than this are not waited for.</summary>
     private static readonly TimeSpan LongestWait = TimeSpan.FromHours(1);
 
     /// <summary>
@@ -30,15 +30,21 @@ internal sealed class RehearsalCell(
 
     /// <summary>
     /// The longest time that monitors need to notice the death of a resource: the interval, times the number of bad
-    /// results that make a failure. Zero for the other faults.
+    /// results that make a failure. <c>Victims</c> are the resources that the fault kills. Zero for the other faults.
     /// </summary>
     private TimeSpan DetectionTime => LongestWaitAfterDeath(service =>
         service.Victims.Max(each => service.MonitorIntervalOf(each) * each.Watch.Failures));
 
-    /// <summary>How long nothing must change for the run to end, while all services are up.</summary>
+    /// <summary>
+    /// How long nothing must change for the run to end, while all services are up. <c>HoldTime</c> is how long the
+    /// cluster may take to react to a fault, and <c>Latency</c> is how long this fault takes to have any effect.
+    /// </summary>
     private TimeSpan QuietTimeWhileUp => cluster.HoldTime + fault.Latency + DetectionTime;
 
-    /// <summary>How long nothing must change for the run to end, while a service is down.</summary>
+    /// <summary>
+    /// How long nothing must change for the run to end, while a service is down. <c>Timeout</c> is how long a recovery
+    /// may show no progress. A killed resource may also start again only when its failure timeout has expired.
+    /// </summary>
     private TimeSpan QuietTimeWhileDown =>
         cluster.Timeout + fault.Latency + DetectionTime
             + LongestWaitAfterDeath(service => service.Victims.First().FailureTimeout);
@@ -51,7 +57,7 @@ internal sealed class RehearsalCell(
         cluster.Cluster.Properties is not { NoQuorumPolicy: NoQuorumPolicy.Ignore, FencingEnabled: false };
 
     /// <summary>Returns the cell as a scenario file that claims the recovery of one service.</summary>
-    /// <param name="limit">The downtime limit that the row has exceeded; null if it has not.</param>
+    /// <param name="limit">The limit on downtime that the rehearsal has exceeded; null if it has not.</param>
     public string WriteScenario(RehearsedService service, SeedSet seeds, TimeSpan? limit = null)
     {
         // In a pair without wait-for-all, a fenced node has quorum after its boot and may fence its peer in turn. The
@@ -62,6 +68,9 @@ internal sealed class RehearsalCell(
         var title = fault.Title[..Math.Min(fault.Title.Length, MaxTitleLength)];
         var from = TimeText.Write(cluster.SettleTime);
         var until = TimeText.Write(cluster.SettleTime + FaultWindowLength);
+
+        // The fault may expand to several steps. The first gets the time window and the id 'fault', which the claims
+        // refer to. The others follow it at once.
         string[] steps =
         [
             .. fault.StepsBefore.SelectMany(ExpandPlaceholders).Select(verb => $"at: {from}, {verb}"),
@@ -106,6 +115,7 @@ internal sealed class RehearsalCell(
     public TimelineRun RecordTimeline(ulong seed) =>
         TimelineRun.Record(BuildScenario(), seed, OptionsOf(new RunObserver(services)), withChanges: false);
 
+    /// <summary>Runs the scenario with one seed.</summary>
     /// <returns>For each service: where it ran before the fault, and how long and why it was down.</returns>
     public Outage[] Run(Scenario scenario, ulong seed)
     {
@@ -114,10 +124,15 @@ internal sealed class RehearsalCell(
         var options = offenders.AttachTo(OptionsOf(observer)) with { KeepsLastStatus = true };
         var run = ScenarioRunner.Run(scenario, seed, options);
         if (run.Bug != "") throw new InvariantViolation($"{fault.Title}, seed {seed}: {run.Bug}");
+
+        // Deeds are the faults and commands that the run injected, and Promises are the results of its invariants.
         var faultTime = run.Deeds.FirstOrDefault(action => action.Step.Id == "fault")?.At ?? TimeSpan.Zero;
         var violations = run.Promises.Where(each => each.Verdict == Verdict.Failed).ToList();
-        // The nodes that could take a service over. These two faults put the node in standby, so it does not count.
+        // The nodes that could take a service over. The faults "stop" (a failed stop) and "standby" put the node in
+        // standby, so it does not count.
         var remaining = fault.Name is "stop" or "standby" ? observer.Reachable - node : observer.Reachable;
+
+        // Fencing is the run's log of fencing requests (Asked) and of power changes (Cut and Restored).
         var wasFenced = run.Fencing.Any(entry => entry.Kind == FencingKind.Asked);
         // After a failed stop the node is still a member and never becomes unclean. So only the log shows that its
         // fencing failed: a device was asked, but no node's power was cut or restored after the fault.
@@ -125,7 +140,9 @@ internal sealed class RehearsalCell(
             .Any(each => each.Time > faultTime.Ticks && each.Kind is FencingKind.Cut or FencingKind.Restored);
         var hasFencingFailed = wasFenced && fault.Name == "stop" && !hasPowerChanged;
         var clusterWideCause = FindClusterWideCause(observer, hasFencingFailed);
-        // The earliest times at which the fenced nodes that have rejoined can have finished their boot.
+
+        // For each fenced node that has rejoined: the earliest time at which its boot can have ended. An outage that
+        // spans such a time counts as having waited for the boot.
         var bootEnds = run.Fencing
             .Where(each => each.Kind == FencingKind.Restored && observer.Quorate.Contains(each.Target))
             .Select(each => each.Time + ShortestBoot.Ticks).ToList();
@@ -142,7 +159,9 @@ internal sealed class RehearsalCell(
             {
                 Cause = keepsFailing ? OutageCause.Recurs : CauseOf(service, isStillDown),
                 Remaining = remaining,
+                // The last standstill is the last record of what the nodes were waiting for.
                 Obstacle = isStillDown ? ObstacleOf(service, run.Standstills[^1]) : null,
+                // The first invariant that the run violated, and the first whose violation concerns this service.
                 BrokenInRun = violations.FirstOrDefault(),
                 Broken = violations.Find(each => offenders.IsBlamed(service, each.Promise)),
                 WasFenced = wasFenced,
@@ -153,6 +172,7 @@ internal sealed class RehearsalCell(
         OutageCause CauseOf(RehearsedService service, bool isStillDown)
         {
             if (!isStillDown) return OutageCause.None;
+            // The service is confined if nodes remain, but its constraints allow none of them.
             var isConfined = !remaining.IsEmpty && !new Bans(cluster.Cluster).AllowedNodes(service).Overlaps(remaining);
             return isConfined ? OutageCause.Confined : clusterWideCause;
         }
@@ -161,6 +181,7 @@ internal sealed class RehearsalCell(
     /// <summary>Returns the cause that the cluster's final state gives for any service that is still down.</summary>
     private OutageCause FindClusterWideCause(RunObserver observer, bool hasFencingFailed)
     {
+        // Only a node with an unplugged cable has quorum, so no reachable node can take over.
         if (observer.Quorate.IsEmpty && observer.IsUnpluggedQuorate) return OutageCause.LostRace;
         if (observer.Reachable.IsEmpty) return OutageCause.NoNode;
         if (observer.Quorate.IsEmpty && NeedsQuorum) return OutageCause.NoQuorum;

@@ -25,11 +25,13 @@ internal sealed class RehearsalRow(
 
     public string Name => $"{service.Id}-{fault.Name}";
 
+    /// <summary>The row's heading. For the death of a resource, it says which part of the service dies.</summary>
     public string Title
     {
         get
         {
             if (!fault.IsDeath) return fault.Title;
+            // The victim is the member that the rehearsal kills: the one whose death takes longest to notice.
             var victimId = service.Victims.First().Id;
             var lastMemberId = service.LastMembers.First().Id;
             if (victimId != lastMemberId) return $"its member {victimId} dies";
@@ -80,12 +82,15 @@ internal sealed class RehearsalRow(
 
     public string Result => HasFailed ? FailureText : Rehearsal.FormatTime(WorstDowntime);
 
-    /// <summary>The source of the least reliable duration that contributes to the downtime.</summary>
+    /// <summary>How reliable the downtime is: the basis of the least reliable duration that is part of it.</summary>
     public TimeBasis Basis
     {
         get
         {
+            // The duration of a boot is never measured.
             if (fault.AwaitsBoot || outages.Any(each => each.AwaitedBoot)) return TimeBasis.Guessed;
+
+            // Collect the agents whose durations count: those of related services and, after a fencing, the devices'.
             var dependents = cluster.Services.Where(other => other.Dependencies.Contains(service));
             var members = service.Dependencies.Concat(dependents).SelectMany(each => each.Members);
             var wasFenced = outages.Any(each => each.WasFenced);
@@ -137,6 +142,7 @@ internal sealed class RehearsalRow(
     public static string Explain(PromiseResult broken, RehearsedCluster cluster, RehearsedService? service = null) =>
         $"{Describe(broken.Promise)} {Hazards.FindCause(broken, cluster.Original, service)}".TrimEnd();
 
+    /// <summary>Says what the violation of an invariant means for the user.</summary>
     private static string Describe(Promise broken) =>
         broken.Id switch
         {
@@ -152,8 +158,10 @@ internal sealed class RehearsalRow(
             _ => $"The guarantee '{broken.Word}' is violated ({broken.Sentence}).",
         };
 
+    /// <summary>Explains why a resource of the service was not started again after the fault.</summary>
     private string WhyNotStarted(Resource member) => (fault.Name, member) switch
     {
+        // The fault "death" kills the resource, and the fault "stop" makes its stop fail.
         ("death", { IsWatched: false }) => $"No monitor checks whether {member.Id} still runs.",
         ("death", { OnFail.Monitor: OnFail.Ignore or OnFail.Block or OnFail.Stop })
             or ("stop", { OnFail.Stop: OnFail.Block }) => "Its 'on-fail' forbids a recovery.",

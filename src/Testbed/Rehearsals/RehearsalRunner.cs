@@ -6,7 +6,9 @@ using Ocf.Sim;
 
 namespace Ocf.TestbedCli;
 
-/// <summary>Runs faults on all processors, and shows the progress on standard error.</summary>
+/// <summary>
+/// Runs the simulations of a rehearsal on all processors, and shows the progress on standard error.
+/// </summary>
 /// <param name="resourceCount">The number of resources in the cluster.</param>
 internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int resourceCount, CancellationToken stop)
 {
@@ -28,7 +30,7 @@ internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int reso
     /// <summary>
     /// Rehearses one fault, and returns a row for each service that runs on a node that the fault can affect.
     /// </summary>
-    /// <param name="phase">What the progress shows; empty for a short probe.</param>
+    /// <param name="phase">The label of the progress line; empty for a short trial run.</param>
     public List<RehearsalRow> Run(RehearsedCluster cluster, RehearsedFault fault, SeedSet runSeeds, string phase) =>
         Run(cluster, [fault], runSeeds, phase);
 
@@ -39,22 +41,28 @@ internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int reso
     public List<RehearsalRow> Run(RehearsedCluster cluster, RehearsedFault[] faults, SeedSet runSeeds, string phase)
     {
         var outages = faults.ToDictionary(fault => fault, _ => new List<Outage>());
+        // Each batch is a set of services that can be measured in one run. There is one job for each batch and seed.
         Batch[] batches =
-            [.. from fault in faults from members in fault.Batches(cluster.RunningServices)
-                select new Batch(cluster, fault, members)];
+        [
+            .. from fault in faults
+               from services in fault.Batches(cluster.RunningServices)
+               select new Batch(cluster, fault, services),
+        ];
         RunInParallel(
-            phase, batches.Length * (long)runSeeds.Count,
-            batches.SelectMany(_ => runSeeds.All(), (batch, seed) => (batch, seed)),
-            job => (job.batch.Fault, Found: Measure(job.batch, job.seed)),
-            done => outages[done.Fault].AddRange(done.Found));
+            phase,
+            total: batches.Length * (long)runSeeds.Count,
+            jobs: batches.SelectMany(_ => runSeeds.All(), (batch, seed) => (batch, seed)),
+            work: job => (job.batch.Fault, Outages: Measure(job.batch, job.seed)),
+            onResult: result => outages[result.Fault].AddRange(result.Outages));
         return
         [
             .. from fault in faults
-               from members in Outage.AttributeViolations(outages[fault]).GroupBy(each => each.Service)
-               select new RehearsalRow(cluster, members.Key, fault, [.. members], MaxDowntime),
+               from serviceOutages in Outage.AttributeViolations(outages[fault]).GroupBy(each => each.Service)
+               select new RehearsalRow(cluster, serviceOutages.Key, fault, [.. serviceOutages], MaxDowntime),
         ];
     }
 
+    /// <summary>Runs the swarm's scenario of random faults with each seed, and adds the results to the swarm.</summary>
     public void Run(RehearsalSwarm swarm, IEnumerable<ulong> runSeeds, long total, string phase)
     {
         var scenario = swarm.Scenario;
@@ -102,6 +110,7 @@ internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int reso
         var measured = new List<Outage>();
         var unmeasured = services.ToHashSet();
         var untried = fault.Nodes;
+        // For each unmeasured service, the nodes on which it runs. The first estimate is from a run without faults.
         var serviceNodes = services.Select(cluster.BaselineNodesOf);
         while (true)
         {
@@ -109,18 +118,25 @@ internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int reso
             var candidates = serviceNodes.Select(each => each & untried).Where(each => !each.IsEmpty);
             var nextNodes = candidates.OrderBy(each => each.Count).FirstOrDefault();
             if (nextNodes.IsEmpty) break;
+
+            // A fault with a single target hits the one of these nodes that the seed picks. Any other fault affects all
+            // untried nodes in one run.
             var node =
                 fault.TargetsOneNode ? nextNodes.Select(each => each)[seed % (ulong)nextNodes.Count] : nextNodes.Lowest;
             var affectedNodes = fault.TargetsOneNode ? NodeSet.Of(node) : untried;
             var outages = batch.Run(node, seed);
             Interlocked.Increment(ref _runs);
             untried -= affectedNodes;
+
+            // A service is measured if it ran on an affected node, or if it ran nowhere before the fault.
             foreach (var outage in outages.Where(each => each.NodesBeforeFault.Overlaps(affectedNodes)))
                 if (unmeasured.Remove(outage.Service))
                     measured.Add(outage);
             foreach (var outage in outages.Where(each => each.NodesBeforeFault.IsEmpty))
                 if (unmeasured.Remove(outage.Service))
                     measured.Add(outage with { Cause = OutageCause.NeverRan });
+
+            // Continue with the nodes on which the remaining services ran in this run.
             serviceNodes =
                 outages.Where(each => unmeasured.Contains(each.Service)).Select(each => each.NodesBeforeFault);
         }
@@ -131,6 +147,7 @@ internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int reso
     /// <summary>The services that one run of a fault measures together. It caches the scenario for each node.</summary>
     private sealed record Batch(RehearsedCluster Cluster, RehearsedFault Fault, RehearsedService[] Services)
     {
+        // A "cell" builds and runs the scenario for the fault on one node.
         private readonly ConcurrentDictionary<NodeId, RehearsalCell> _cells = [];
         private readonly ConcurrentDictionary<NodeId, Lazy<Scenario>> _scenarios = [];
 

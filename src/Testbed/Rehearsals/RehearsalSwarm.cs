@@ -12,7 +12,10 @@ internal sealed record SwarmFailure(string Name, string Description, RehearsedSe
 {
     public List<ulong> Seeds { get; } = [];
 
-    /// <summary>Every failure in these runs, so that an accepted first failure does not hide another.</summary>
+    /// <summary>
+    /// All failures of these runs, and not only the first of each. The user may have accepted the first failure as
+    /// known, and that must not hide another.
+    /// </summary>
     public List<FailureLine> Lines { get; } = [];
 
     /// <summary>The violated invariant; null if a service stays down.</summary>
@@ -21,7 +24,7 @@ internal sealed record SwarmFailure(string Name, string Description, RehearsedSe
     /// <summary>The advice that the report prints for the failure.</summary>
     public string Remedy { get; init; } = "";
 
-    /// <summary>The change that prevents the failure; empty if no tried change does.</summary>
+    /// <summary>The change of the cluster file that prevents the failure; empty if no tried change does.</summary>
     public string Change { get; init; } = "";
 
     /// <inheritdoc cref="Advice.Fixes"/>
@@ -47,21 +50,24 @@ internal sealed class RehearsalSwarm(RehearsedCluster cluster, SeedSet seeds, Ti
     public const string Title = "Random faults, several at once";
 
     /// <summary>
-    /// The time allowed for recovery. A start may have to end before the service can move, and the service may move
-    /// back.
+    /// The time that the services get to come back after the repair. A start in progress may have to end before the
+    /// service can move, and the service may then move back, so the settle time counts three times. The last term is
+    /// the longest time that monitors need to declare a resource failed.
     /// </summary>
     private readonly TimeSpan _recoveryTime = cluster.Timeout + 3 * cluster.SettleTime
         + cluster.Services.Max(service => service.Members.Max(each =>
             each.Watch.StartGrace + service.MonitorIntervalOf(each) * each.Watch.Failures));
 
     /// <summary>
-    /// How many times all nodes are powered on, because slow fencing may switch a node off long after the faults.
+    /// How many times all nodes are powered on, because slow fencing may switch a node off long after the faults. It is
+    /// twice, and once more for every 30 s by which the cluster's timeout exceeds the base timeout.
     /// </summary>
     private readonly long _powerOnCount = 2 + (long)(cluster.Timeout - RehearsedCluster.BaseTimeout).TotalSeconds / 30;
 
     /// <summary>
     /// The scenario file: a minute of random faults, after which all nodes are powered on every 30 s. Each service that
-    /// runs without faults must then come back.
+    /// runs without faults must then come back. The time limit is 90 s for the faults and a margin, plus the power-ons
+    /// and the recovery time.
     /// </summary>
     public string Text => $$$"""
         ocf: 1
@@ -103,10 +109,12 @@ internal sealed class RehearsalSwarm(RehearsedCluster cluster, SeedSet seeds, Ti
         $"power-off, kill, {RehearsedFault.HangVerbFor(cluster.Original)}, restart, resource-die"
             + (cluster.Original.AllNodes.Count > 1 ? ", partition" : "");
 
+    /// <summary>Counts a run. If it failed, groups it with the runs whose first failure is the same.</summary>
     public void Add(RunResult run)
     {
         Runs++;
         if (Failure.FirstOf(run) is not { } failure) return;
+        // The failure is either the unmet claim that a service comes back, or a violated invariant.
         var service = cluster.RunningServices.FirstOrDefault(each => ClaimIdOf(each) == failure.Id);
         var description = service is not null ? $"{service.Id} stays down" : DescribeViolation(run, failure);
         var group = Failures.Find(each => each.Description == description);

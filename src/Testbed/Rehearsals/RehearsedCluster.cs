@@ -36,14 +36,20 @@ internal sealed class RehearsedCluster
               sometimes:
                 - that: stable
             """);
+
+        // Run the baseline once, and record where each service ends up.
         Services = RehearsedService.ListFor(Cluster);
         var observer = new RunObserver(Services);
         ScenarioRunner.Run(Baseline, seed: 1, observer.CreateRunOptions(TimeSpan.Zero, HoldTime, Timeout));
         _baselineNodes = [.. Services.Select(service => observer.NodesBefore(service, TimeSpan.MaxValue))];
         RunningServices = [.. Services.Where(service => !BaselineNodesOf(service).IsEmpty)];
-        // Other seeds may take up to twice as long, and a watchdog is armed only by its first lease.
+
+        // Allow twice the time of the baseline run, because other seeds may be that much slower. Add the slowest start,
+        // HoldTime (a watchdog is armed only when it gets its first lease), and a margin.
+        const int marginSeconds = 5;
         var slowestStart = Cluster.Resources.Max(each => Baseline.Agents.Of(each.Agent).Of(AgentAction.Start).High);
-        SettleTime = TimeSpan.FromSeconds(5 + (long)(2 * observer.LastActivity + slowestStart + HoldTime).TotalSeconds);
+        var startupTime = 2 * observer.LastActivity + slowestStart + HoldTime;
+        SettleTime = TimeSpan.FromSeconds(marginSeconds + (long)startupTime.TotalSeconds);
     }
 
     /// <summary>The configuration as given, with the parameters and the real names of the agents.</summary>
@@ -72,18 +78,25 @@ internal sealed class RehearsedCluster
     {
         get
         {
+            // Dampening is the delay before a changed node attribute takes effect.
             var attributes = Baseline.Agents.All.SelectMany(each => each.Value.Attributes);
             var longestDampening = attributes.Select(attribute => attribute.Dampen).DefaultIfEmpty().Max();
             return 5 * Cluster.Timing.Token + Cluster.Timing.Consensus + TimeSpan.FromSeconds(2) + longestDampening;
         }
     }
 
-    /// <summary>How long a fault may go without an effect on a resource or a machine, if the devices work.</summary>
+    /// <summary>
+    /// How long a fault may go without an effect on a resource or a machine, if the fence devices work: the time to
+    /// notice the fault, the delays that decide a fence race, and the fencing itself.
+    /// </summary>
     public TimeSpan HoldTime =>
         ReactionTime + Cluster.Properties.PriorityFencingDelay + PairHeadStart.GetDefaultHeadStart(Cluster)
             + LongestFencingTime(device => device.IsWatchdog || device.IsKdump ? device.Timeout : PowerOffTime(device));
 
-    /// <summary>How long a service may be down without any progress. Arbiters may hold its ticket back.</summary>
+    /// <summary>
+    /// How long a service may be down without any progress. It allows for every fence device to time out, and for
+    /// arbiters to delay the grant of a ticket (<c>LongestReservation</c>).
+    /// </summary>
     public TimeSpan Timeout =>
         BaseTimeout + HoldTime + LongestFencingTime(device => device.Timeout)
             + new QuorumSurvey(Original).LongestReservation;
@@ -98,10 +111,11 @@ internal sealed class RehearsedCluster
             SimulatedCluster.MapGroups(original, group => group with { IsManaged = true, IsUnderMaintenance = false })
                 with { Properties = original.Properties with { MaintenanceMode = false } };
         var withoutAssumptions = new RehearsedCluster(managed, known);
+        // Placement rules may read node attributes that the file does not set. These values would satisfy the rules.
         var values = new RuleAttributes(original).AdmittingValues();
         if (withoutAssumptions.RunningServices.Count == withoutAssumptions.Services.Count || values.Length == 0)
             return withoutAssumptions;
-        // Some services do not run. Try again with values for the unknown attributes that their rules read.
+        // Some services do not run. Try again with those values on every node, except for unused node numbers (Gap).
         var nodes = original.Nodes.Select(node =>
             node == NodeConfiguration.Gap ? node : node with { Attributes = [.. node.Attributes, .. values] });
         var withAssumptions =
@@ -153,7 +167,7 @@ internal sealed class RehearsedCluster
 
     /// <summary>
     /// Returns the time to go through all fencing levels of a node, for the node where that is longest. A level takes
-    /// as long as its slowest guard plus its slowest device.
+    /// as long as its slowest heuristic (a check that must succeed first) plus its slowest device.
     /// </summary>
     private TimeSpan LongestFencingTime(Func<FencingDevice, TimeSpan> durationOf)
     {

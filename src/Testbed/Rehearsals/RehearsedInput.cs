@@ -18,6 +18,7 @@ internal sealed record RehearsedInput(
         if (files is [var (path, text)] && InputFormat.MayBeYaml(text))
         {
             var cluster = ClusterSource.ReadYaml(path, text, terminal);
+            // The YAML file may also be a scenario. The doctor examines only a file that looks like a cluster.yaml.
             var findings = ClusterFileReader.IsMeant(Encoding.UTF8.GetBytes(text))
                 ? ClusterFileDoctor.Examine(path, text, new NoAgents())
                 : [];

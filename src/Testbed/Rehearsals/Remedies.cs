@@ -7,7 +7,7 @@ using Ocf.Scenarios;
 namespace Ocf.TestbedCli;
 
 /// <summary>A configuration change that may fix a problem found by a rehearsal.</summary>
-/// <param name="Text">An imperative without its full stop, in the words of a cluster file.</param>
+/// <param name="Text">The advice for the user, as an imperative without a full stop: "give each node one vote".</param>
 /// <param name="Fixes">The same change as data, from which the commands for Pacemaker are written.</param>
 /// <param name="Apply">Makes the change in a configuration, so that the rehearsal can try it.</param>
 internal sealed record Remedy(
@@ -24,6 +24,12 @@ internal sealed record Remedy(
 /// Proposes the configuration changes that are worth trying for a failure, the cheapest first. None of them sacrifices
 /// safety.
 /// </summary>
+/// <remarks>
+/// A rehearsal injects one fault at a time, and records a row for each service: whether it recovered, and its worst
+/// outage. This class only proposes candidates for a bad row. The caller applies each candidate, and rehearses again to
+/// see whether it helps. A "pair" is a two-node cluster, and a service's "victims" are the resources that the rehearsal
+/// kills.
+/// </remarks>
 /// <param name="origin">The Pacemaker cluster that was imported; null if the input is a <c>cluster.yaml</c>.</param>
 internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? origin = null)
 {
@@ -66,21 +72,26 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     {
         var fault = rows[0].Fault;
         var services = rows.Select(row => row.Service).ToList();
-        // The service comes back safely, so all that is left to improve is the speed.
+        // The service comes back safely, so all that is left to improve is the speed. IsDeath means that the fault
+        // kills a resource, which only a monitor notices.
         if (rows[0].RecoversSafely)
             return fault.IsDeath
                 ? ProposeShorterMonitors(services.FindAll(HasSlowMonitor))
                 : [.. ProposeShorterTimeouts(rows), .. ProposeShorterToken()];
+
         // Whether the fault itself takes out a fence device or a whole site. Another power switch is then not proposed.
         // The first kind is named like "power-with-DEVICE", and the second like "site-NAME".
         var breaksDevice = fault.Name.Contains("-with-", StringComparison.Ordinal)
             || fault.Name.StartsWith("site-", StringComparison.Ordinal);
         return rows[0].WorstOutage switch
         {
+            // The service never ran.
             null => ProposeMoreNodes(services),
+            // An invariant was violated.
             { Broken: not null } => SafetyRemedies(),
+            // The constraints allow the service on none of the remaining nodes.
             { Cause: OutageCause.Confined } => ForConfinedServices(services, breaksDevice),
-            // No delay is tried, because it favours one node, which may be the unplugged one.
+            // A node was unplugged. A fencing delay is not proposed, because it might favour the unplugged node.
             { Cause: OutageCause.LostRace or OutageCause.NoQuorum or OutageCause.NoNode }
                 when fault.Name == "network" =>
                 [.. QuorumRemedies(), .. CombinePairs(QuorumRemedies(), FallbackFencingRemedies(breaksDevice: false))],
@@ -92,6 +103,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
                 [.. ProposeDelay(), .. ProposePowerSwitchDelay(), .. QuorumRemedies()],
             _ when fault.IsDeath => [.. RecoveryRemedies(services), .. ProposeShorterMonitors(services)],
             _ when fault.Name == "stop" => ForFailedStop(services),
+            // The distributed lock manager (DLM) cannot recover without fencing.
             _ when services.Exists(each => each.UsesDlm) =>
                 [.. EnableFencingRemedies(), .. ProposeMoreNodes(services), .. ProposeTicketArbiters()],
             _ => [.. ProposeMoreNodes(services), .. ProposeTicketArbiters()],
@@ -347,10 +359,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
             .SelectMany(level => level.Devices).Where(each => !each.IsWatchdog && each.Timeout <= worstDowntime)
             .DistinctBy(each => each.Id).ToList();
         if (earlyDevices.Count == 0 || !rows.Any(row => row.WorstOutage is { WasFenced: true })) yield break;
-        // A kdump device gets 30 s. Any other gets 2.5 times its power-off time, rounded up to a multiple of 10 s.
-        var timeout = TimeSpan.FromSeconds(
-            earlyDevices.Max(
-                each => each.IsKdump ? 30 : 10 * Math.Ceiling(rehearsed.PowerOffTime(each).TotalSeconds / 4)));
+        var timeout = TimeSpan.FromSeconds(earlyDevices.Max(GetProposedSeconds));
         earlyDevices.RemoveAll(each => each.Timeout <= timeout);
         if (earlyDevices.Count > 0)
             yield return DeviceRemedy(
@@ -358,6 +367,14 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
                 + $"{TimeText.Write(timeout)}', "
                 + "if a test shows that this is enough", earlyDevices, id => new Fix.DeviceTimeout(id, timeout),
                 device => device with { Timeout = timeout });
+
+        double GetProposedSeconds(FencingDevice fenceDevice)
+        {
+            // A kdump device gets 30 s. Any other gets 2.5 times its power-off time, rounded up to a multiple of 10 s.
+            if (fenceDevice.IsKdump) return 30;
+            var powerOffSeconds = rehearsed.PowerOffTime(fenceDevice).TotalSeconds;
+            return 10 * Math.Ceiling(powerOffSeconds / 4);
+        }
     }
 
     /// <summary>Returns the remedy that applies a change to each of the given fence devices.</summary>

@@ -7,7 +7,8 @@ namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Prints the position, the node states and the causal chain in a replay. An event is one step of the simulator, and a
-/// key event is a change that matters to a reader, such as a new view.
+/// key event is a change that matters to a reader, such as a new view. <c>timeMachine.Event</c> is the number of the
+/// current event, and <c>timeMachine.Story</c> lists the key events so far.
 /// </summary>
 internal sealed class ReplayText(TimeMachine timeMachine, Scenario scenario, Terminal terminal)
 {
@@ -19,7 +20,8 @@ internal sealed class ReplayText(TimeMachine timeMachine, Scenario scenario, Ter
     public void ShowPosition()
     {
         var events = timeMachine.Recording.Events;
-        // The recording ends at the current event, unless the run is longer than a recording may be.
+        // The recording normally ends with the current event. A very long run outgrows its recording, and then only
+        // the event's number is known.
         if (events.Count == 0) _output.WriteLine("before the first event");
         else if (timeMachine.Event > events.Count) _output.WriteLine($"event {HumanFormat.Number(timeMachine.Event)}");
         else _output.WriteLine(Describe(events[^1]));

@@ -6,6 +6,11 @@ namespace Ocf.TestbedCli;
 /// <summary>
 /// Prints a run report as text. A single scenario is shown in full; several get two lines each, plus their failures.
 /// </summary>
+/// <remarks>
+/// The report's claims include the invariants. An invariant also has "judgements", which count the runs that checked
+/// it, excused it, or gave it nothing to check. A limit is a bound on a measured value. <c>Repeat</c> is the command
+/// line that repeats a run.
+/// </remarks>
 internal sealed class ConsoleReport(Terminal terminal)
 {
     /// <summary>
@@ -32,9 +37,8 @@ internal sealed class ConsoleReport(Terminal terminal)
         if (scenario.Story.Count > 0) WriteKeyEvents(scenario);
         _out.WriteLine($"Claims, {SeedsInWords(scenario.Seeds)}");
         // An invariant is "not exercised" if no run gave it anything to check. Those are only listed by name.
-        var byIsNotExercised = scenario.Claims.ToLookup(claim => claim.Judgements.Overall == Judgement.NotExercised);
-        var exercised = byIsNotExercised[false];
-        var notExercised = byIsNotExercised[true];
+        var exercised = scenario.Claims.Where(claim => claim.Judgements.Overall != Judgement.NotExercised);
+        var notExercised = scenario.Claims.Where(claim => claim.Judgements.Overall == Judgement.NotExercised);
         foreach (var claim in exercised) WriteClaim(claim, explain: true, IsPremature(claim, scenario));
         JudgementText.WriteNotExercised(notExercised.Select(claim => claim.Id), _out);
         foreach (var limit in scenario.Limits) WriteLimit(limit);
@@ -62,6 +66,7 @@ internal sealed class ConsoleReport(Terminal terminal)
                 WriteClaim(claim, explain: scenario.Verdict != RunVerdict.Passed);
         }
 
+        // Show the line about exemptions only if a run was excused.
         if (scenario.Excused is { Excused: > 0, Line: { } exemptionLine }) _out.WriteLine($"        {exemptionLine}");
         // Most runs leave some invariant unexercised. A run that exercises none must not look like an ordinary pass.
         // Only invariants have judgements, so this leaves out the scenario's own claims.

@@ -9,6 +9,10 @@ namespace Ocf.TestbedCli;
 /// Reports which faults were injected and which states were reached across all scenarios of a report, and especially
 /// which were never reached.
 /// </summary>
+/// <remarks>
+/// A scenario that generates its clusters also has "features", the options that a generated run may have. Two features
+/// have "never met" if no run had both.
+/// </remarks>
 internal static class CoverageTable
 {
     private const int MaxLineWidth = 120;
@@ -45,7 +49,10 @@ internal static class CoverageTable
         page.AppendLine().AppendLine("</details>");
     }
 
-    /// <summary>Returns the coverage as JSON. Its keys are names, which a plugin may repeat.</summary>
+    /// <summary>
+    /// Returns the coverage as JSON. It is written by hand, because its keys are the names of the rows, and a plugin
+    /// may repeat a name.
+    /// </summary>
     public static JsonElement ToJson(Coverage coverage)
     {
         using var bytes = new MemoryStream();
@@ -76,7 +83,10 @@ internal static class CoverageTable
         return JsonElement.Parse(bytes.ToArray());
     }
 
-    /// <summary>Lists each generated feature with the features that it never occurred together with.</summary>
+    /// <summary>
+    /// Prints a row for each feature: its name, its number of runs, and the features that no run combined it with.
+    /// Long rows are wrapped.
+    /// </summary>
     private static void WriteFeatures(
         string scenario, (string Name, long Runs)[] features, (string One, string Other)[] pairs, TextWriter output)
     {

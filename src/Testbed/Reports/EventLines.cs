@@ -6,6 +6,9 @@ using Ocf.Sim;
 namespace Ocf.TestbedCli;
 
 /// <summary>Writes the events of a run in order, as one JSON object per line.</summary>
+/// <remarks>
+/// Key events are those that a report's timeline (its <c>Story</c>) describes in words. Times are passed in ticks.
+/// </remarks>
 internal static class EventLines
 {
     /// <summary>
@@ -73,6 +76,8 @@ internal static class EventLines
 
         public void Add(RecordedEvent recorded)
         {
+            // A key event or lost packet carries the number of the event during which it occurred. First write the key
+            // events that precede this event, then this event, and then whatever occurred during it.
             WriteKeyEvents(recorded.Number - 1);
             FlushHeartbeats(recorded.Time);
             if (!IsWritten(recorded.Number)) _heartbeatCount++;
@@ -96,7 +101,7 @@ internal static class EventLines
             if (_heartbeatCount > 0) WriteHeartbeatCount(results.ShownRun.VirtualTime.Ticks);
         }
 
-    /// <summary>Returns whether an event gets a line: it is no heartbeat, or it has caused something else.</summary>
+        /// <summary>Returns whether an event gets a line: it is no heartbeat, or has caused something else.</summary>
         private bool IsWritten(long number) =>
             _causes.Contains(number) || !EventWords.IsBeat(_recording.Events[(int)number - 1].Content);
 
@@ -133,7 +138,7 @@ internal static class EventLines
             }
         }
 
-    /// <summary>Writes the number of heartbeats of the last second, once a new second has begun.</summary>
+        /// <summary>Writes the number of heartbeats of the last second, once a new second has begun.</summary>
         private void FlushHeartbeats(long now)
         {
             var second = now / TimeSpan.TicksPerSecond;

@@ -51,6 +51,9 @@ internal sealed class ExcusedRuns(long runs = 0, long excused = 0)
 
     public Entry ToEntry() => new(Runs: Excused, Of: Runs);
 
-    /// <summary>The counts as they appear in JSON.</summary>
+    /// <summary>
+    /// The counts as they appear in JSON, to be read as "<paramref name="Runs"/> of <paramref name="Of"/>": the runs
+    /// that needed an exemption, and all runs.
+    /// </summary>
     internal sealed record Entry(long Runs, long Of);
 }

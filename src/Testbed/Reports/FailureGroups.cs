@@ -5,8 +5,8 @@ using Ocf.Sim;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Groups the failed and undecided seeds of a sweep by claim and kind of failure. The result does not depend on the
-/// order in which runs or shards are added.
+/// Groups the failed and undecided runs of a sweep (one scenario, run with many seeds) by claim and kind of failure.
+/// A sweep may be split into shards, whose groups are merged. The result does not depend on the order of merging.
 /// </summary>
 internal sealed class FailureGroups
 {
@@ -33,7 +33,7 @@ internal sealed class FailureGroups
         foreach (var group in other._groups.Values) Add(group);
     }
 
-    /// <summary>Adds the groups that a scenario's JSON object holds.</summary>
+    /// <summary>Adds the groups from one scenario's object in a JSON report, such as that of another shard.</summary>
     public void Add(JsonElement parent)
     {
         if (!parent.TryGetProperty("failureKinds", out var groups)) return;
@@ -79,6 +79,7 @@ internal sealed class FailureGroups
                 .Select(each => new Group(each.Id, each.Symptom, each.Explanation, Runs: 1, [run.Seed]));
     }
 
+    /// <summary>Merges a group into the one with the same id and symptom. Keeps only the lowest seeds.</summary>
     private void Add(Group added)
     {
         var key = (added.Id, added.Symptom);
@@ -90,6 +91,8 @@ internal sealed class FailureGroups
     }
 
     /// <summary>The runs that failed in the same way. Its properties are keys in the JSON reports.</summary>
-    /// <param name="Example">The failure with the lowest seed.</param>
+    /// <param name="Id">The id of the claim or invariant.</param>
+    /// <param name="Symptom">The kind of failure.</param>
+    /// <param name="Example">The explanation of the failure with the lowest seed.</param>
     internal sealed record Group(string Id, string Symptom, string Example, long Runs, SortedSet<ulong> Seeds);
 }

@@ -36,7 +36,8 @@ internal sealed record JUnitSuite(string Name, string File, TimeSpan Time, IRead
 
     /// <summary>
     /// Makes the suite fail exactly if its command fails, because a build server judges by the file and not by the exit
-    /// code. A scenario that is meant to fail passes with failed claims, and fails without any.
+    /// code. The two can differ for a scenario that is expected to fail: the command passes if a claim fails, and fails
+    /// if none does.
     /// </summary>
     /// <param name="failureMessage">The message for a suite that fails although none of its cases does.</param>
     public JUnitSuite WithOverallResult(bool passes, string failureMessage)

@@ -11,12 +11,19 @@ internal static class JUnitReport
     public static void Write(RunReport report, Stream stream) => JUnitDocument.Write(
         report.Scenarios.Select(scenario => ToTestSuite(scenario, report.StartedAt)), report.WallTime, stream);
 
-    /// <summary>Returns the reason for skipping an invariant that no run has judged.</summary>
+    /// <summary>
+    /// Returns why an invariant's test case is skipped: the exemptions that applied and the parts that were not
+    /// checked, or else that no run did anything that could violate the invariant.
+    /// </summary>
     public static string SkipReason(JudgementCounts judgements) =>
         string.Join(", ", judgements.Exemptions.Keys.Concat(judgements.UnjudgedParts)) is { Length: > 0 } reasons
             ? $"not judged: {reasons}"
             : "not exercised";
 
+    /// <summary>
+    /// Returns the test case for a remark, which names evidence that a run lacks. The case is a failure if
+    /// <paramref name="fails"/> is true, and is otherwise skipped.
+    /// </summary>
     public static JUnitCase ToTestCase(ReportedRemark remark, bool fails) => new(
         $"{remark.KindName} {remark.Remark.Subject}", fails ? JUnitResult.Failure : JUnitResult.Skipped, "remark",
         remark.Text);
@@ -40,11 +47,17 @@ internal static class JUnitReport
             yield return ("trace-hash", scenario.TraceHash);
         }
 
+        // Repeat is the command line that reproduces the runs.
         yield return ("repeat", scenario.Repeat);
     }
 
+    /// <summary>
+    /// Returns a test case for each claim, each measured limit on a metric, and each remark. A simulated scenario also
+    /// gets a test case for its determinism.
+    /// </summary>
     private static IEnumerable<JUnitCase> Cases(ScenarioReport scenario)
     {
+        // An unseen claim is a 'sometimes' claim that no seed has satisfied yet, although other seeds may.
         foreach (var claim in scenario.Claims.Where(claim => !claim.IsUnseen)) yield return ToTestCase(claim);
         foreach (var limit in scenario.Limits.Where(limit => limit.Actual is not null))
             yield return new JUnitCase(
@@ -61,6 +74,7 @@ internal static class JUnitReport
 
     private static JUnitCase ToTestCase(ClaimReport claim)
     {
+        // A vacuous claim is an invariant that passes although no run has judged it.
         if (claim.IsVacuous) return new JUnitCase(claim.Id, JUnitResult.Skipped, Message: SkipReason(claim.Judgements));
         var type = claim.Failures.FirstOrDefault()?.Kind?.ToString().ToLowerInvariant() ?? claim.Kind;
         var runs = string.Join("\n", claim.Failures.Select(Describe));

@@ -55,7 +55,10 @@ internal static partial class JsonReport
         string Format, string Version, DateTime StartedAt, decimal WallSeconds, int Passed, int Failed,
         IEnumerable<ScenarioEntry> Scenarios);
 
-    /// <summary>The result of all runs of a scenario.</summary>
+    /// <summary>
+    /// The result of all runs of a scenario. <c>Repeat</c> is the command that runs it again, and <c>ExcusedRuns</c>
+    /// counts the runs in which an exemption applied.
+    /// </summary>
     private sealed record ScenarioEntry(
         string Name, string File, string World, string Result, string Seeds, ulong SeedCount, string TraceHash,
         decimal VirtualSeconds, decimal WallSeconds, long Events, ExcusedRuns.Entry? ExcusedRuns, string? Note,
@@ -63,21 +66,28 @@ internal static partial class JsonReport
         IEnumerable<RemarkTally.RemarkEntry>? Remarks, IEnumerable<FailureGroups.Group>? FailureKinds,
         JsonElement? Coverage);
 
-    /// <summary>The verdict on a limit.</summary>
+    /// <summary>The verdict on a limit that the scenario sets on a metric.</summary>
     private sealed record LimitEntry(string Metric, string Verdict, long? Actual, string Explanation);
 
-    /// <summary>The verdict on a claim.</summary>
+    /// <summary>
+    /// The verdict on a claim. <c>That</c> is the claim's text, and <c>Line</c> its line in the scenario file, if any.
+    /// The fields from <c>Judgement</c> to <c>UnjudgedParts</c> tell in how many runs an invariant held, failed or was
+    /// not judged, and why.
+    /// </summary>
     private sealed record ClaimEntry(
         string Id, string Kind, string That, int? Line, string Verdict, string? Judgement,
         Dictionary<string, long>? Runs, IEnumerable<JudgementCounts.ExemptionEntry>? Exemptions,
         IEnumerable<string>? UnjudgedParts, long FailureCount, IEnumerable<FailureEntry> Failures);
 
-    /// <summary>A run in which a claim failed.</summary>
+    /// <summary>
+    /// A run in which a claim failed. <c>Failure</c> is the kind of failure, and <c>Repeat</c> the command that
+    /// reproduces the run. For a liveness failure, <c>Status</c> shows what each node was waiting for.
+    /// </summary>
     private sealed record FailureEntry(
         ulong Seed, decimal AtSeconds, string? Failure, string Explanation, string Repeat, WhyEntry? Why,
         StandstillJson? Status);
 
-    /// <summary>The explanation of a failure.</summary>
+    /// <summary>The explanation of a failure. <c>Because</c> is its causal chain, latest event first.</summary>
     private sealed record WhyEntry(
         IEnumerable<string> Nodes, IEnumerable<CauseEntry> Because, IEnumerable<FaultEntry> Faults);
 

@@ -3,7 +3,10 @@ using Ocf.Scenarios;
 
 namespace Ocf.TestbedCli;
 
-/// <summary>Counts how often an invariant got each of the four verdicts. Counts can be added in any order.</summary>
+/// <summary>
+/// Counts the runs in which an invariant held, failed, was not exercised (nothing could have violated it), or was not
+/// judged (for example because an exemption applied). Counts can be added in any order.
+/// </summary>
 internal sealed class JudgementCounts
 {
     // The JSON property names and JSON values of the verdicts. Both arrays are indexed by the Judgement enum.
@@ -23,7 +26,7 @@ internal sealed class JudgementCounts
     /// <summary>For each exemption, the number of runs that it left unjudged and the lowest of their seeds.</summary>
     public IReadOnlyDictionary<string, (long Runs, ulong FirstSeed)> Exemptions => _exemptions;
 
-    /// <inheritdoc cref="PromiseResult.UnjudgedParts"/>
+    /// <summary>The parts of the invariant that some run could not judge.</summary>
     public IReadOnlyCollection<string> UnjudgedParts => _unjudgedParts;
 
     /// <summary>The combined verdict of all runs. Null for a claim that is not an invariant.</summary>

@@ -3,11 +3,15 @@ using Ocf.Scenarios;
 
 namespace Ocf.TestbedCli;
 
-/// <summary>Formats which invariants were judged and which were not. Sweeps and searches share this wording.</summary>
+/// <summary>
+/// Formats which invariants and claims were judged, for the reports of sweeps and searches. One counts as not judged in
+/// a run if an exemption applied, or if only the simulator can check it.
+/// </summary>
 internal static class JudgementText
 {
     /// <summary>
-    /// Formats the two columns before a claim's id: its mark and its kind, or "not judged" across both.
+    /// Formats the two columns before a claim's id: its mark (the verdict, such as FAILED) and its kind. For a claim
+    /// that was never judged, "not judged" fills both columns, which are 18 characters wide together.
     /// </summary>
     /// <param name="isUndecided">Whether the claim is undecided, in which case its mark is always shown.</param>
     public static string FormatPrefix(string mark, string kind, JudgementCounts counts, bool isUndecided) =>

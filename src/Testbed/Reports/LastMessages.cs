@@ -16,6 +16,7 @@ internal static class LastMessages
     public static IReadOnlyList<MessageLine> CollectBefore(Scenario scenario, Recording recording, long eventNumber)
     {
         var delivered = recording.Events.Take((int)eventNumber).Reverse()
+            // IsTelling accepts every message except heartbeats and acknowledgements.
             .Where(each => EventWords.IsTelling(each.Content) && each.From is not null && each.Node is not null)
             .Take(MaxMessages)
             .Select(each => (each.Number, Line: Line(each.Time, each.From, each.Node, each.Content, isLost: false)));

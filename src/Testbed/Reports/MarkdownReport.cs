@@ -26,6 +26,7 @@ internal static class MarkdownReport
         page.AppendLine("|---|---|---|---|---|---|---|");
         foreach (var scenario in report.Scenarios)
         {
+            // A vacuous claim is an invariant that passes only because no run has judged it. It is not counted.
             var judged = scenario.Claims.Count(claim => !claim.IsVacuous);
             var held = scenario.Claims.Count(claim => claim is { Verdict: Verdict.Held, IsVacuous: false });
             var traceHash = scenario.TraceHash == "" ? "" : $"`{scenario.TraceHash}`";
@@ -42,6 +43,7 @@ internal static class MarkdownReport
         {
             if (scenario.Note != "") page.AppendLine().AppendLine($"{scenario.Name}: {scenario.Note}");
             foreach (var remark in scenario.Remarks) page.AppendLine().AppendLine($"{scenario.Name}, {remark.Text}");
+            // An unseen claim is a 'sometimes' claim that no seed has satisfied yet, which is not a failure.
             foreach (var claim in scenario.Claims.Where(claim => claim.Verdict != Verdict.Held && !claim.IsUnseen))
                 AppendFailure(page, scenario, claim);
         }
@@ -53,6 +55,7 @@ internal static class MarkdownReport
     private static string FormatVirtualTime(ScenarioReport scenario) =>
         scenario.World == ScenarioReport.Simulated ? HumanFormat.Duration(scenario.VirtualTime) : "";
 
+    /// <summary>Appends a table of the scenarios' limits on metrics, except those that were not measured.</summary>
     private static void AppendLimits(StringBuilder page, RunReport report)
     {
         var measured = (

@@ -8,6 +8,8 @@ namespace Ocf.TestbedCli;
 /// <summary>Writes and reads the measured values as CSV, one value per line. Times are in seconds.</summary>
 internal static class MetricsCsv
 {
+    private const decimal MicrosecondsPerSecond = 1_000_000m;
+
     private static readonly string[] Header = ["seed", "metric", "index", "value"];
 
     public static void Write(MetricTable table, Stream stream) => CsvTable.Write(
@@ -26,7 +28,7 @@ internal static class MetricsCsv
         {
             var name = csv.GetString(1);
             if (testbed.FindMetric(name) is not { } metric) continue;
-            var scale = metric.Unit == MetricUnit.Microseconds ? 1_000_000m : 1;
+            var scale = metric.Unit == MetricUnit.Microseconds ? MicrosecondsPerSecond : 1;
             var value = decimal.Parse(csv.GetString(3), NumberStyles.Float, CultureInfo.InvariantCulture);
             table.Add(new MetricValue(
                 ulong.Parse(csv.GetString(0), CultureInfo.InvariantCulture),
@@ -41,6 +43,8 @@ internal static class MetricsCsv
     private static string FormatValue(MetricValue measurement, MetricTable table)
     {
         var unit = table.Metrics.FirstOrDefault(metric => metric.Name == measurement.Metric)?.Unit;
-        return unit == MetricUnit.Microseconds ? Cell(measurement.Value / 1_000_000m, "F6") : Cell(measurement.Value);
+        return unit == MetricUnit.Microseconds
+            ? Cell(measurement.Value / MicrosecondsPerSecond, "F6")
+            : Cell(measurement.Value);
     }
 }

@@ -30,7 +30,8 @@ internal static class Plots
     {
         var values = results.Report.Metrics.GetSortedValues(ResourcesTestbed.FailoverSeconds.Name);
         var plot = new Plot();
-        double[] seconds = [.. values.Select(value => value / 1e6)];
+        const double microsecondsPerSecond = 1e6;
+        double[] seconds = [.. values.Select(value => value / microsecondsPerSecond)];
         // The step curve starts at 0 %, so the shortest time appears twice.
         double[] xs = [seconds[0], .. seconds];
         double[] percentages = [.. xs.Select((_, index) => 100.0 * index / values.Count)];
@@ -63,6 +64,7 @@ internal static class Plots
     {
         var resources = results.Scenario.Cluster.Resources;
         var totalMicroseconds = Math.Max(1, results.Report.VirtualTime.TotalMicroseconds);
+        // The metric's values are in microseconds, despite its name. Each value's Index is that of its resource.
         var downtime = new double[resources.Count];
         foreach (var each in results.Report.Metrics.Values)
             if (each.Metric == ResourcesTestbed.UnavailableSeconds.Name)

@@ -11,6 +11,10 @@ namespace Ocf.TestbedCli;
 /// <param name="Runs">The number of runs that the remark applies to.</param>
 internal sealed record ReportedRemark(Remark Remark, long Runs, ulong FirstSeed)
 {
+    /// <summary>
+    /// The remark for display. A claim that held only before its fault took effect is reported even if just some runs
+    /// show that, so its text adds the number of runs and a seed.
+    /// </summary>
     public string Text => Remark.Kind == RemarkKind.HeldBeforeFault
         ? $"line {Remark.Line}: {Remark.Text} (in {HumanFormat.Count(Runs, "run")}, first with seed {FirstSeed})"
         : $"line {Remark.Line}: {Remark.Text}";
@@ -62,8 +66,8 @@ internal sealed class RemarkTally
 
     /// <summary>
     /// Returns the remarks to report, in the order of the scenario file. A step that did not run, or a metric without a
-    /// value, is reported only if that applies to all runs. A remark about a claim is reported even for one run,
-    /// because a claim is about every run.
+    /// value, is reported only if that applies to all runs. A claim that held only because its fault had not yet taken
+    /// effect (<c>HeldBeforeFault</c>) is reported even for one run, because a claim is about every run.
     /// </summary>
     /// <param name="runs">The number of all runs.</param>
     public IReadOnlyList<ReportedRemark> GetReportable(long runs) =>

@@ -58,7 +58,8 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
     {
         var ranAllSeeds = seeds.ToString() == scenario.Seeds.ToString();
         var claims = _claims.Values.Select(claim => claim.Finish(ranAllSeeds)).ToArray();
-        // These cannot be judged: a 'sometimes' claim that other seeds may satisfy, and a limit never measured.
+        // Leave out what cannot be judged: a 'sometimes' claim that no seed has satisfied yet (IsUnseen), and a limit
+        // that was never measured.
         var verdicts = claims.Where(claim => !claim.IsUnseen).Select(claim => claim.Verdict)
             .Concat(limits.Where(limit => limit.Actual is not null).Select(limit => limit.Verdict))
             .ToArray();
@@ -90,6 +91,7 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
         };
     }
 
+    /// <summary>The trace hash of the only run, or the combined hash if there were several runs.</summary>
     private string TraceHash => _runs == 1 && _firstRun is { } only
         ? only.TraceHash
         : Convert.ToHexStringLower(_hash.GetCurrentHash());
@@ -117,7 +119,9 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
         private Verdict _worst = Verdict.Held;
         private long _worstCount;
 
-        /// <summary>For a <c>sometimes</c> claim: whether it came true in at least one run.</summary>
+        /// <summary>
+        /// For a <c>sometimes</c> claim, which must come true in at least one run: whether it has done so.
+        /// </summary>
         private bool _wasSatisfied;
 
         public void Add(ulong seed, ClaimOutcome outcome, int maxFailures, string repeatCommand)
@@ -135,10 +139,11 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
 
             if (outcome.Verdict != _worst) return;
             _worstCount++;
-            if (_failures.Count < maxFailures)
-                _failures.Add(
-                    new(seed, outcome.At, outcome.Failure, outcome.Explanation,
-                        repeatCommand) { Status = outcome.Status });
+            if (_failures.Count >= maxFailures) return;
+            _failures.Add(new FailedRun(seed, outcome.At, outcome.Failure, outcome.Explanation, repeatCommand)
+            {
+                Status = outcome.Status,
+            });
         }
 
         /// <param name="ranAllSeeds">True if all of the scenario's own seeds were run.</param>

@@ -85,7 +85,7 @@ internal sealed record ScenarioReport(
     /// <summary>The options for repeating a simulated run.</summary>
     public RunOptions Options { get; init; } = RunOptions.Default;
 
-    /// <summary>All simulated runs that did not hold.</summary>
+    /// <summary>All simulated runs in which a claim did not hold.</summary>
     public FailureGroups Groups { get; init; } = new();
 
     /// <summary>Counts the runs in which an exemption applied.</summary>

@@ -4,13 +4,17 @@ using Ocf.Scenarios;
 namespace Ocf.TestbedCli;
 
 /// <summary>One check in a SARIF report. It always produces a rule, and also a result if it did not hold.</summary>
+/// <param name="Rule">The id of the SARIF rule.</param>
 /// <param name="Line">The line of the claim, or 1 for a check that applies to every scenario.</param>
+/// <param name="Why">The causal chain and the active faults of the first failed run; null if there are none.</param>
+/// <param name="Repeat">The command line that repeats the run.</param>
 internal sealed record SarifFinding(
     string Rule, string Title, string Help, int Line, Verdict Verdict, string Message, Why? Why, string Repeat)
 {
     /// <summary>
-    /// Lists the checks of a scenario: its claims, its limits, its remarks under <c>--strict</c>, and one check that
-    /// the runs were deterministic and hit no bug in Ocf.
+    /// Lists the checks of a scenario: its claims, its limits (bounds on a metric), its remarks (notes that the runs
+    /// lack some expected evidence, which fail only under <c>--strict</c>), and one check that the runs were
+    /// deterministic and hit no bug in Ocf.
     /// </summary>
     public static IEnumerable<SarifFinding> ListFor(ScenarioReport scenario)
     {
@@ -22,6 +26,7 @@ internal sealed record SarifFinding(
                 $"{claim.Kind}: {claim.Text}",
                 ClaimHelp.HelpFor(claim, scenario.Testbed),
                 Math.Max(1, claim.Line),
+                // An unseen claim is a "sometimes" claim that no seed has satisfied yet. Other seeds still may.
                 claim.IsUnseen ? Verdict.Held : claim.Verdict,
                 Describe(claim, firstFailure),
                 firstFailure?.Why,
@@ -34,10 +39,12 @@ internal sealed record SarifFinding(
                 $"limit: {string.Join(", ", limit.Limit.Bounds.Select(bound => $"{limit.Limit.Metric} {bound.Text}"))}",
                 "The number, over all seeds, must keep within its bound.",
                 limit.Limit.Line,
+                // A metric that was never measured is not reported as a failure.
                 limit.Actual is null ? Verdict.Held : limit.Verdict,
                 limit.Explanation,
                 Why: null,
                 scenario.Repeat);
+
         foreach (var remark in scenario.Remarks.Where(_ => scenario.RemarksFail))
             yield return new SarifFinding(
                 $"OCF/{remark.KindName}/{remark.Remark.Subject}",
@@ -48,6 +55,7 @@ internal sealed record SarifFinding(
                 remark.Remark.Text,
                 Why: null,
                 scenario.Repeat);
+
         var isSound = scenario.Verdict is not (RunVerdict.Nondeterministic or RunVerdict.Bug);
         yield return new SarifFinding(
             "OCF/sound",

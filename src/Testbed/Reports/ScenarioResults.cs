@@ -20,8 +20,8 @@ internal sealed class ScenarioResults(Scenario scenario, RunReport run)
     public ScenarioReport Report { get; } = run.Scenarios[0];
 
     /// <summary>
-    /// The run that the files show event by event: the first that failed, or else the first. It is repeated with
-    /// recording on first use, so that no run is recorded needlessly.
+    /// The run that the files show event by event: that of the first seed that failed, or else of the first seed. The
+    /// original runs are not recorded, so this seed is run again with recording on first use.
     /// </summary>
     public RunResult ShownRun => field ??= Report.Options.StopAtBrokenClaim
         ? TracedRun.Run
@@ -34,8 +34,9 @@ internal sealed class ScenarioResults(Scenario scenario, RunReport run)
         ShownRun.Recording ?? throw new InvalidOperationException("a run that was to be recorded was not");
 
     /// <summary>
-    /// The shown run, repeated on first use to capture its trace. A trace ends at the first failure, so this run can
-    /// serve as <see cref="ShownRun"/> only if the original run stopped there too.
+    /// The shown seed, run again on first use to capture its trace. Tracing always stops at the first failure. If the
+    /// original run stopped there too (<c>StopAtBrokenClaim</c>), this run is also recorded, and serves as
+    /// <see cref="ShownRun"/>. Otherwise <see cref="ShownRun"/> needs a separate run.
     /// </summary>
     private (RunResult Run, RunTrace Trace) TracedRun => _tracedRun ??= RunTrace.Record(
         Scenario, Report.ShownSeed, RunOptions.Default with { Record = Report.Options.StopAtBrokenClaim },

@@ -5,6 +5,8 @@ namespace Ocf.TestbedCli;
 
 /// <summary>The outcome of one simulated or real run of a scenario, reduced to what a report needs.</summary>
 /// <param name="Bug">The bug in Ocf itself that ended the run. Empty if there was none.</param>
+/// <param name="Events">The number of events in the run.</param>
+/// <param name="Story">The run's timeline, as the report shows it.</param>
 internal sealed record SeedOutcome(
     ulong Seed,
     string TraceHash,

@@ -11,6 +11,11 @@ namespace Ocf.TestbedCli;
 /// (?&lt;clock&gt;{.*})\n(?&lt;event&gt;.*)</c>. Heartbeats are omitted and do not advance the clocks, because they
 /// would order nearly all events and so hide the real causes.
 /// </summary>
+/// <remarks>
+/// The log merges two sources: the recorded events of the simulator, such as the receipt of a message, and the entries
+/// of the run's timeline (<c>Story</c>), such as a new view. Each timeline entry has the number of the event in which
+/// it happened. A received message names the event that sent it as its <c>Cause</c>.
+/// </remarks>
 internal static class ShivizLog
 {
     /// <summary>
@@ -39,7 +44,7 @@ internal static class ShivizLog
         var sendersByEvent = FindSendersByEvent(results.Recording);
         var firstEvent = FindFirstLoggedEvent(results, sendersByEvent);
         var changes = results.ShownRun.Story.ToLookup(each => each.Number);
-        // Changes with the number 0 precede the first event, so they belong only in a log that starts there.
+        // Timeline entries with the number 0 precede the first event, so they belong only in a log that starts there.
         if (firstEvent == 1)
             foreach (var change in changes[0])
                 yield return CreateEntry(clocks, change.Number, HostOf(results, change), change.Time, change.Text);
@@ -47,7 +52,7 @@ internal static class ShivizLog
         {
             if (IsShown(recorded, sendersByEvent) && recorded.Node is { } node)
             {
-                if (EventWords.IsTelling(recorded.Content) && recorded.From is { } from)
+                if (IsShownMessage(recorded) && recorded.From is { } from)
                     clocks.Receive(NameOf(results, node), NameOf(results, from), recorded.Cause);
                 yield return CreateEntry(
                     clocks, recorded.Number, NameOf(results, node), recorded.Time, Describe(results, recorded));
@@ -55,6 +60,8 @@ internal static class ShivizLog
 
             foreach (var change in changes[recorded.Number])
                 yield return CreateEntry(clocks, change.Number, HostOf(results, change), change.Time, change.Text);
+
+            // Remember the senders' clocks, which the receivers of these messages merge into their own.
             foreach (var sender in sendersByEvent.GetValueOrDefault(recorded.Number, NodeSet.Empty))
                 clocks.RecordSend(NameOf(results, sender), recorded.Number);
         }
@@ -68,17 +75,20 @@ internal static class ShivizLog
     {
         var sendersByEvent = new Dictionary<long, NodeSet>();
         foreach (var recorded in recording.Events)
-            if (EventWords.IsTelling(recorded.Content) && recorded.From is { } from)
+            if (IsShownMessage(recorded) && recorded.From is { } from)
                 sendersByEvent[recorded.Cause] = sendersByEvent.GetValueOrDefault(recorded.Cause) + from;
         return sendersByEvent;
     }
+
+    /// <summary>Whether the event is the receipt of a message other than a heartbeat or an acknowledgement.</summary>
+    private static bool IsShownMessage(RecordedEvent recorded) => EventWords.IsTelling(recorded.Content);
 
     /// <summary>
     /// Returns whether to log an event. Timers, answers and disk events are logged only if they caused a message to be
     /// sent.
     /// </summary>
     private static bool IsShown(RecordedEvent recorded, Dictionary<long, NodeSet> sendersByEvent) =>
-        EventWords.IsTelling(recorded.Content)
+        IsShownMessage(recorded)
         || (recorded.Node is { } node && sendersByEvent.GetValueOrDefault(recorded.Number).Contains(node));
 
     /// <summary>Returns the number of the earliest event from which the log fits into <see cref="MaxLines"/>.</summary>

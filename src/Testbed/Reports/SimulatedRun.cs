@@ -21,7 +21,8 @@ internal static class SimulatedRun
     };
 
     /// <summary>
-    /// Converts the run's claims and invariants. A claim that was waiting for progress also gets the nodes' status.
+    /// Converts the results of the run's claims and invariants. One that was waiting for progress also gets a snapshot
+    /// of the nodes' status (a "standstill"), which shows what they were waiting for.
     /// </summary>
     public static IReadOnlyList<ClaimOutcome> ToClaimOutcomes(RunResult run)
     {

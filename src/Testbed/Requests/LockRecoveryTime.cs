@@ -5,7 +5,8 @@ using Ocf.Client;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Measures, for <c>ocf real locks</c>, how long two nodes need to take over as masters of a killed node's locks.
+/// Measures, for <c>ocf real locks</c>, how long two nodes need to take over as masters of a killed node's locks. A
+/// lock's master is the node that manages it and grants it to clients.
 /// </summary>
 internal static class LockRecoveryTime
 {
@@ -28,6 +29,7 @@ internal static class LockRecoveryTime
         var options = new LockspaceOptions { Masters = ["n3"] };
         var spaces = await Task.WhenAll(
             nodes.Select(node => node.Locks.OpenSpaceAsync("many", options, isNew: false, stop)));
+        // Acquires one lock for each number, through the node whose index the function returns for that number.
         Task<LockHold[]> AcquireAllAsync(IEnumerable<int> numbers, Func<int, int> node) =>
             Task.WhenAll(numbers.Select(i => spaces[node(i)].AcquireAsync($"orders/{i}", cancellation: stop)));
 
@@ -38,10 +40,12 @@ internal static class LockRecoveryTime
             held.AddRange(await AcquireAllAsync(batch, i => i % 2));
         await AcquireAllAsync(Enumerable.Range(lockCount, AwaitedLockCount), _ => 2);
         var waiting = AcquireAllAsync(Enumerable.Range(lockCount, AwaitedLockCount), _ => 0);
+        // Give the waiting requests time to reach the master.
         await Task.Delay(TimeSpan.FromSeconds(1), stop);
         await using var views = nodes[0].WatchMembershipAsync(stop).GetAsyncEnumerator(stop);
         await views.MoveNextAsync();
 
+        // Kill n3, and time first the new view and then the grants.
         TimeSpan SurvivorCpuTime() => processes[0].ProcessorTime + processes[1].ProcessorTime;
         var cpuTimeBefore = SurvivorCpuTime();
         var clock = Stopwatch.StartNew();

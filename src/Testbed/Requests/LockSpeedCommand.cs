@@ -63,9 +63,12 @@ internal static class LockSpeedCommand
                 nodes: { {{string.Join(", ", members)}} }
                 properties: {fencing-enabled: false}
                 """, stop);
+            // Benchmark an "aged" cluster, whose histories and caches are as full as after long use. Restore gives each
+            // node a configuration and a data directory with such a state, and AgingWorkload below fills the rest.
             AgedState.Restore(
                 PathOf("n1.yaml"),
                 Enumerable.Range(1, NodeCount).Select(i => ($"n{i}", PathOf($"n{i}.yaml"), PathOf($"d{i}"))));
+            // Node N has the data directory dN and the socket sN. A PinnedProcess is bound to one processor core.
             for (var i = 1; i <= NodeCount; i++)
                 nodes.Add(new PinnedProcess(
                     PathOf($"s{i}"), "node", "run", "--config", PathOf($"n{i}.yaml"), "--node", $"n{i}", "--data",
@@ -100,11 +103,13 @@ internal static class LockSpeedCommand
         RequestsRow.Measure("warm", rounds, () => TimeRound(_ => "own"));
         yield return RequestsRow.Measure(
             "taken and released, on the node that uses it", rounds, () => TimeRound(_ => "own"));
-        // While two nodes use a lock, its master decides on it. The masters are spread evenly over all nodes.
+        // While two nodes use a lock, its master node decides each request. The masters are spread evenly over all
+        // nodes. The remote node uses each lock by holding it in mode Null, which blocks nobody.
         const int sharedCount = 30;
         var shared = Enumerable.Range(0, sharedCount).Select(i => $"shared/{i}").ToArray();
         var remoteHolds =
             shared.Select(name => remote.AcquireAsync(name, LockMode.Null).GetAwaiter().GetResult()).ToArray();
+        // Warm up.
         TimeRound(i => shared[i % sharedCount]);
         yield return RequestsRow.Measure(
             "taken and released, where two nodes use it", rounds, () => TimeRound(i => shared[i % sharedCount]));

@@ -25,6 +25,7 @@ internal static class PostgreSqlLocks
             Path.Combine(folder, "lock.sql"), "select pg_advisory_lock(1);\nselect pg_advisory_unlock(1);\n");
         string[] pgCtl = [.. runAsPrefix, $"{binDirectory}/pg_ctl", "-D", data, "-w", "-l", $"{folder}/log"];
         Run([.. runAsPrefix, $"{binDirectory}/initdb", "-D", data, "-A", "trust", "-U", "postgres", "--no-sync"]);
+        // The server listens only on a Unix socket in the folder (-k), and on no TCP address (-h '').
         Run([.. pgCtl, "-o", $"-h '' -k {folder}", "start"]);
         try
         {
@@ -45,6 +46,7 @@ internal static class PostgreSqlLocks
     private static long[] TimeRound(string binDirectory, string folder, int locksPerRound)
     {
         foreach (var old in Directory.GetFiles(folder, "turn.*")) File.Delete(old);
+        // Skip the vacuum (-n), run the script (-f) that many times (-t), and log the duration of each run (-l).
         Run([
             $"{binDirectory}/pgbench", "-h", folder, "-U", "postgres", "-n", "-M", "prepared", "-f",
             $"{folder}/lock.sql",

@@ -35,6 +35,7 @@ internal static class DiffCommand
 
     private static int Run(Scenario scenario, ulong leftSeed, ulong rightSeed, bool twice, Terminal terminal)
     {
+        // TraceDiff may repeat each run, and passes the window of events that the run is to record.
         var difference = TraceDiff.Find(
             window => ScenarioRunner.Run(scenario, leftSeed, RunOptions.Default with { Window = window }),
             window => ScenarioRunner.Run(scenario, rightSeed, RunOptions.Default with { Window = window }));

@@ -16,6 +16,7 @@ internal static class FailureExplainer
             claims.Where(HasFailureToExplain).Select(claim => claim.Failures[0].Seed).Distinct().ToArray();
         foreach (var seed in failingSeeds)
         {
+            // A swarm scenario generates its faults from the seed.
             var generated = scenario.For(seed);
             var run = ScenarioRunner.Run(generated, seed, report.Options with { Record = true });
             for (var i = 0; i < claims.Length; i++)

@@ -40,6 +40,7 @@ internal static class RunCommand
             var folder = parsed.GetValue(results);
             var tracePath = parsed.GetValue(record);
             if (tracePath is not null) RequireSingleRun(scenarios, chosenSeeds);
+            // The second argument says whether a results folder will be written.
             var runner = new SeedRunner(parsed.GetValue(jobs), folder is not null, parsed.GetValue(keepGoing));
             if (tracePath is not null && runner.KeepsGoing)
                 throw new CommandFailure(ExitCode.Usage, $"a trace ends with the first failure: leave out {KeepGoing}");

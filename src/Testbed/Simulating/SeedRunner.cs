@@ -20,6 +20,7 @@ internal sealed record SeedRunner(int Jobs, bool CollectsMetrics, bool KeepsGoin
         var builder = new ReportBuilder(scenario, ScenarioReport.Simulated, seeds, command);
         var metrics = new MetricTable(scenario.Testbed);
         var groups = new FailureGroups();
+
         // The progress callback reads this count from any thread.
         var failedRuns = 0L;
         ulong? firstFailedSeed = null;
@@ -42,10 +43,12 @@ internal sealed record SeedRunner(int Jobs, bool CollectsMetrics, bool KeepsGoin
             },
             () => progress.Advance($"{scenario.Name}, {HumanFormat.Number(Interlocked.Read(ref failedRuns))} failed"),
             stop);
+
         var difference = sweep.First is { } first ? CheckDeterminism(scenario, first) : "";
         var report = builder.Finish(clock.Elapsed, sweep.Limits, difference);
         var shownSeed = ChooseShownSeed(sweep, firstFailedSeed);
-        // The builder has kept the timeline of only one run. If another seed is to be shown, that seed is run again.
+        // Story is the timeline of the shown run. The builder has kept the timeline of only one run, so if another seed
+        // is to be shown, that seed is run again.
         report = report with
         {
             ShownSeed = shownSeed,

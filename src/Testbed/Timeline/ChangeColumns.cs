@@ -4,8 +4,8 @@ using Ocf.Sim;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Writes the changes of node state that each event on the page caused, storing each distinct line once. The page
-/// unpacks this data only when the reader first selects an event, because nothing needs it earlier.
+/// Writes, as JSON for the HTML timeline page of a run, the changes of node state that each event caused. Each distinct
+/// line of text is stored once. The page unpacks this data only when the reader first selects an event.
 /// </summary>
 internal static class ChangeColumns
 {
@@ -16,6 +16,7 @@ internal static class ChangeColumns
         var lineIndexes = new List<long>();
         foreach (var (number, change) in run.Recording.Changes)
         {
+            // Events are numbered from 1. The page may leave some of them out.
             if (columns.IndexOnPage(number) is not { } eventIndex) continue;
             eventIndexes.Add(eventIndex);
             var isNodeEvent = run.Recording.Events[(int)number - 1].Node is not null;

@@ -5,9 +5,9 @@ using Ocf.Sim;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Builds one timeline row for each claim. A band covers the time in which the claim was checked: green until it broke,
-/// and red from then on. An <c>eventually</c> claim has a band from each trigger to its deadline. Standard invariants
-/// that held share one row.
+/// Builds one row of the timeline page for each claim. A row consists of bands, which are coloured time intervals. A
+/// band covers the time in which the claim was checked: green until it broke, and red from then on. An
+/// <c>eventually</c> claim has a band from each trigger to its deadline. Standard invariants that held share one row.
 /// </summary>
 internal static class ClaimBands
 {
@@ -15,6 +15,7 @@ internal static class ClaimBands
     {
         foreach (var result in run.Result.Claims)
         {
+            // A "sometimes" claim need not hold in any particular period.
             if (result.Claim.Kind == ClaimKind.Sometimes) continue;
             var title = $"{ToKeyword(result.Claim.Kind)} {result.Claim.Id}";
             var brokenAt = result.Verdict == Verdict.Failed ? result.At.Ticks : -1;
@@ -22,6 +23,7 @@ internal static class ClaimBands
             var bands = result.Verdict == Verdict.Undecided
                 ? GetWindows(result.Claim, run).Select(window => UndecidedBand(window, $"{title}: {text}"))
                 : GetWindows(result.Claim, run).SelectMany(window => JudgedBands(window, title, text, brokenAt, run));
+            // The first two arguments are the heading under which the row stands, and the kind of row.
             yield return new BandRow("claims", "claim", title, [.. bands]);
         }
 
@@ -98,6 +100,7 @@ internal static class ClaimBands
                 .Select(action => (action.From, Math.Min(run.End, action.From + claim.Within.Ticks)));
         }
 
+        // A "recovers" claim is checked from the first execution of the step After until the end of its window.
         if (claim.Kind == ClaimKind.Recovers)
         {
             var start = claim.After < 0 ? 0 : ExecutionsOf(claim.After, run).FirstOrDefault()?.From ?? run.End;
@@ -114,7 +117,10 @@ internal static class ClaimBands
         return from < until ? [(from, until)] : [];
     }
 
-    /// <summary>Returns the time of a window's start or end, which is either fixed or tied to a step.</summary>
+    /// <summary>
+    /// Returns the time of an edge, that is, of a window's start or end. An edge is either a fixed time or the first
+    /// execution of a step. A step that never ran gives the end of the run.
+    /// </summary>
     private static long ResolveEdge(WindowEdge? edge, long fallback, TimelineRun run)
     {
         if (edge is null) return fallback;

@@ -6,14 +6,19 @@ using Ocf.Sim;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Encodes the events of a run as JSON columns, which are compact and fast to load. Event numbers and times are
-/// delta-encoded, and names and payloads are indexes into string tables. If a run has more than <see cref="MaxEvents"/>
-/// events, only every Nth heartbeat is kept, and the effects of an omitted event are attributed to its cause. If that
-/// is not enough, the beginning of the run is omitted too.
+/// Encodes the events of a run for the HTML timeline (the "page"), as JSON columns that are compact and fast to load.
+/// Event numbers and times are delta-encoded, and names and payloads are indexes into string tables. If a run has more
+/// than <see cref="MaxEvents"/> events, only every Nth heartbeat is kept, and the effects of an omitted event are
+/// attributed to its cause. If that is not enough, the beginning of the run is omitted too.
 /// </summary>
 /// <remarks>
-/// An event is identified in three ways. Its index counts from 0 in the recording, and its number is that index plus
-/// one. Its position counts from 1 among the events that the page keeps. A number or position of 0 means "no event".
+/// An event is identified in four ways:
+/// <list type="bullet">
+/// <item>Its <c>eventIndex</c> counts from 0 among all recorded events.</item>
+/// <item>Its number is <c>eventIndex + 1</c>. The number 0 means "no event".</item>
+/// <item>Its <c>indexOnPage</c> counts from 0 among the events that the page keeps.</item>
+/// <item>Its position is <c>indexOnPage + 1</c>. The position 0 means "no event".</item>
+/// </list>
 /// </remarks>
 internal sealed class EventColumns
 {
@@ -22,7 +27,7 @@ internal sealed class EventColumns
 
     private readonly TimelineRun _run;
 
-    /// <summary>The recording indexes of the events on the page. An event's number is its index plus one.</summary>
+    /// <summary>The <c>eventIndex</c> of each event on the page.</summary>
     private readonly List<int> _keptIndexes = [];
 
     /// <summary>
@@ -45,12 +50,14 @@ internal sealed class EventColumns
         _firstStep = new int[events.Count + 1];
         // Go backwards, so that the first step of each event is written last and remains.
         for (var i = run.Recording.Steps.Count; i > 0; i--) _firstStep[run.Recording.Steps[i - 1].Number] = i;
-        var heartbeats = events.Count(recorded => IsHeartbeat(recorded.Content));
-        var others = events.Count - heartbeats;
-        var heartbeatBudget = Math.Max(1, maxEvents - others);
+
+        // Heartbeats get the room that the other events leave.
+        var heartbeatCount = events.Count(recorded => IsHeartbeat(recorded.Content));
+        var otherCount = events.Count - heartbeatCount;
+        var heartbeatBudget = Math.Max(1, maxEvents - otherCount);
         // Round up, so that the remaining heartbeats fit.
-        KeepEvery = events.Count <= maxEvents ? 1 : (heartbeats + heartbeatBudget - 1) / heartbeatBudget;
-        SelectEvents(Math.Max(0, others - maxEvents));
+        KeepEvery = events.Count <= maxEvents ? 1 : (heartbeatCount + heartbeatBudget - 1) / heartbeatBudget;
+        SelectEvents(toSkip: Math.Max(0, otherCount - maxEvents));
     }
 
     /// <summary>
@@ -65,7 +72,10 @@ internal sealed class EventColumns
     public int? IndexOnPage(long number)
     {
         var position = _positions[number];
-        return position > 0 && _keptIndexes[position - 1] == number - 1 ? position - 1 : null;
+        if (position == 0) return null;
+        // An omitted event has the position of its cause, so check that the event at this position is the same one.
+        var isKept = _keptIndexes[position - 1] == number - 1;
+        return isKept ? position - 1 : null;
     }
 
     /// <summary>
@@ -84,6 +94,7 @@ internal sealed class EventColumns
         WriteColumn(json, "y", _keptIndexes.Select(eventIndex => (long)_types.GetOrAdd(TypeOf(EventAt(eventIndex)))));
         WriteColumn(json, "a", _keptIndexes.Select(eventIndex => EncodeNode(EventAt(eventIndex).Node)));
         WriteColumn(json, "f", _keptIndexes.Select(eventIndex => EncodeNode(EventAt(eventIndex).From)));
+        // The component's index is written plus one, so that 0 means none.
         WriteColumn(json, "o", _keptIndexes.Select(eventIndex => EventAt(eventIndex).Component + 1L));
         WriteColumn(json, "p", _keptIndexes.Select(eventIndex => (long)PayloadOf(EventAt(eventIndex).Content)));
         WriteColumn(json, "w", _keptIndexes.Select(eventIndex => (long)HandlersOf(eventIndex)));
@@ -92,13 +103,14 @@ internal sealed class EventColumns
         WriteLost(json);
         _types.Write(json, "types");
         _payloads.Write(json, "payloads");
+        // "deeds" is the page's name for the table of handlers.
         _handlers.Write(json, "deeds");
         json.WriteEndObject();
     }
 
     /// <summary>Selects the events to keep.</summary>
     /// <param name="toSkip">
-    /// How many events to omit at the beginning. The end is kept, because that is where a run fails.
+    /// How many events other than heartbeats to omit at the beginning. The end is kept, because a run fails there.
     /// </param>
     private void SelectEvents(int toSkip)
     {

@@ -14,6 +14,7 @@ internal static class FaultBands
         var bands = new List<Band>();
         foreach (var action in run.Recording.Deeds)
         {
+            // These verbs only control the flow of the run, such as by waiting, and do nothing to the cluster.
             if (action.Verb.Kind.Family == VerbFamily.Course) continue;
             var end = FaultSpan.EndOf(action, run.Result) ?? run.End;
             bands.Add(new Band(action.From, end, GetStyle(action.Verb), GetLabel(action, run), action.Number));
@@ -32,6 +33,7 @@ internal static class FaultBands
         var rows = new List<List<Band>>();
         foreach (var band in bands)
         {
+            // Use the first row whose last band has ended, and did not begin at this same moment.
             var row = rows.Find(candidate => candidate[^1].Until <= band.From && candidate[^1].From < band.From);
             if (row is not null) row.Add(band);
             else if (rows.Count < maxRows) rows.Add([band]);
@@ -42,16 +44,18 @@ internal static class FaultBands
     }
 
     /// <summary>
-    /// Returns the label of a step. It is built from the run's key events where possible, because only they record the
-    /// step's random choices, such as which nodes or partitions.
+    /// Returns the label of a step. It is built from the run's timeline entries (<c>Story</c>) where possible, because
+    /// only they record the step's random choices, such as which nodes or partitions.
     /// </summary>
     private static string GetLabel(RecordedDeed action, TimelineRun run)
     {
         var name = GetVerbName(action.Verb);
         var id = action.Step.Id == "" ? "" : $"{action.Step.Id}: ";
+        // The step's entries are those from the same simulator event (Number), other than violated invariants.
         var changes =
             run.Result.Story.Where(change => change.Number == action.Number && change.What is not PromiseBroken)
                 .ToArray();
+        // Prefer an entry about the whole cluster, then the first one about a node, and last the name of the verb.
         if (Array.Find(changes, change => change.Node is null) is { } clusterWide) return id + clusterWide.Text;
         if (changes is not [{ Node: { } node } first, ..]) return id + name;
         return $"{id}{run.Scenario.Cluster.NameOf(node)} {first.Text}";

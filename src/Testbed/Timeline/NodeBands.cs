@@ -7,11 +7,14 @@ using Ocf.Sim;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Builds the timeline bands of each node: whether it has power, whether its daemon runs, its view, and whether it has
-/// quorum. Power and daemon state are the simulator's ground truth. View and quorum are what the node believes.
+/// Builds the timeline bands of each node. A band is a stretch of time in which the node's state stays the same:
+/// whether it has power, whether its daemon runs, its view, and whether it has quorum. Power and daemon state are the
+/// simulator's ground truth. View and quorum are what the node believes.
 /// </summary>
 internal sealed class NodeBands
 {
+    private const int StartRank = 0, QuorumRank = 1, StopRank = 2;
+
     private readonly TimelineRun _run;
     private readonly NodeSnapshot[] _states;
     private readonly List<Band>[] _bands;
@@ -104,26 +107,31 @@ internal sealed class NodeBands
         {
             if (keyEvent.Node is not { } node) continue;
             var isStop = keyEvent.What is DaemonChanged { IsRunning: false } or PowerChanged { IsOn: false };
-            var rank = isStop ? 2 : 0;
+            var rank = isStop ? StopRank : StartRank;
+
+            // Whether a fence device cut this node's power at this very moment.
             var isFenced = run.Result.Fencing.Any(entry => entry.Target == node && entry.Time == keyEvent.Time
                 && entry.Kind is FencingKind.Cut or FencingKind.CutInstead);
             changes.Add(new Change(keyEvent.Number, rank, keyEvent.Time, node, keyEvent.What, isFenced, Decided: null));
         }
 
         foreach (var step in run.Recording.Steps)
-            if (step.Happened is QuorumDecided decided)
-                changes.Add(new Change(
-                    step.Number,
-                    Rank: 1,
-                    run.Recording.Events[(int)step.Number - 1].Time,
-                    step.Node,
-                    What: null,
-                    IsFenced: false,
-                    decided));
+        {
+            if (step.Happened is not QuorumDecided decided) continue;
+
+            // Events are numbered from 1.
+            var time = run.Recording.Events[(int)step.Number - 1].Time;
+            changes.Add(new Change(step.Number, QuorumRank, time, step.Node, What: null, IsFenced: false, decided));
+        }
+
         return changes.OrderBy(change => change.Number).ThenBy(change => change.Rank);
     }
 
-    /// <summary>A key event (<paramref name="What"/>) or a quorum decision (<paramref name="Decided"/>).</summary>
+    /// <summary>
+    /// A change of one node: either an entry of the run's timeline (<paramref name="What"/>), such as a power cut, or
+    /// a quorum decision (<paramref name="Decided"/>). The other of the two is null.
+    /// </summary>
+    /// <param name="Number">The number of the simulator event in which the change occurred.</param>
     /// <param name="Rank">The order within one event: starts first, then quorum decisions, then stops.</param>
     private sealed record Change(
         long Number, int Rank, long Time, NodeId Node, Happening? What, bool IsFenced, QuorumDecided? Decided);

@@ -26,11 +26,16 @@ internal static partial class PageWords
     public static string GetName(Event content) => EventWords.NameOf(content);
 
     /// <summary>Returns the category of an event, such as heartbeat, membership, fence or resource.</summary>
+    /// <remarks>
+    /// Periodic traffic is recognized by its type, and other messages by their component. Most remaining events are
+    /// grouped by their namespace. A null event, which is not the input of a node, is in the category "outside".
+    /// </remarks>
     public static string GetCategory(Event? content) => content is null ? "outside" : EventWords.Inner(content) switch
     {
         Nodes.Heartbeat or Acknowledge or BeatDue or SilenceDue or ResendDue or SizeProbe { IsRoutine: true }
             or KeepAlive or KeepAliveDue =>
             Heartbeat,
+        // Each component owns a range of FamilySize message tags, and the range's number is its family.
         Message message => GetCategory(message.Tag / WireForm.FamilySize),
         PowerReply or FenceDue or FenceOverdue or NoticesDue => Fencing,
         var inner => inner.GetType().Namespace switch
@@ -46,17 +51,19 @@ internal static partial class PageWords
     public static string FormatPayload(Event content)
     {
         var text = content.ToString();
-        // A record prints a list as its type name, which is useless, so replace that with an ellipsis.
+        // A record prints a list as its type name, such as System.String[]. Replace each such name with an ellipsis.
         var at = text.IndexOf("System.", StringComparison.Ordinal);
         while (at >= 0)
         {
             var end = text.IndexOfAny([',', '}'], at);
             var rest = end < 0 ? "" : text[end..];
+            // Keep the blank before a closing brace.
             if (rest.StartsWith('}')) rest = " " + rest;
             text = text[..at] + "…" + rest;
             at = text.IndexOf("System.", StringComparison.Ordinal);
         }
 
+        // The text is "Type { A = 1, B = 2 }". Keep only what is between the outer braces.
         var open = text.IndexOf('{');
         var close = text.LastIndexOf('}');
         if (open < 0 || close <= open) return "";

@@ -7,8 +7,8 @@ using Ocf.Sim;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Builds a timeline band for each command to a power switch, from the request to its answer. The band shows whether
-/// the answer was truthful.
+/// Builds the bands (labelled bars) of a run's timeline that show fencing: one for each command to a power switch, from
+/// the request to its answer. A band's style and label show whether the answer was truthful.
 /// </summary>
 internal static class PowerBands
 {

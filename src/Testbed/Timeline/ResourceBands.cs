@@ -52,6 +52,7 @@ internal static class ResourceBands
     private static bool Covers(ActiveInterval interval, long time, TimelineRun run) =>
         interval.From <= time && EndOf(interval, run) > time;
 
+    /// <summary>Returns when the interval ends. A negative end means that it lasted until the run ended.</summary>
     private static long EndOf(ActiveInterval interval, TimelineRun run) =>
         interval.Until < 0 ? run.End : interval.Until;
 }

@@ -30,10 +30,13 @@ internal static class TimelineCommand
         return command;
     }
 
+    /// <summary>Runs a scenario file with the seed, or replays a trace file, and records every event.</summary>
     private static TimelineRun RecordRun(string path, ulong? seed, Terminal terminal)
     {
         if (!TraceFiles.IsTrace(path))
             return TimelineRun.Record(ScenarioFiles.Load([path], terminal)[0], TraceFiles.RequireSeed(path, seed));
+
+        // Check that the trace still replays as it was recorded, and then run it again for the page.
         var trace = TraceFiles.Read(path, seed);
         var scenario = new TraceReplay(path, trace, terminal).VerifyAndShow();
         return TimelineRun.Record(scenario, trace.Seed, trace.OptionsAndOn) with

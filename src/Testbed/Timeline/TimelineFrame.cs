@@ -6,8 +6,9 @@ using Ocf.Scenarios;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Writes the JSON that the page shows before it has loaded the events: the nodes, the claims, all bands and all key
-/// events.
+/// Writes the JSON with which the HTML timeline page of a simulated run starts, before it has loaded the full list of
+/// events. The JSON has the nodes, the rows of the chart, and the key events (the "story"). A row consists of bands,
+/// which are labelled time intervals, such as the time during which a resource ran on a node.
 /// </summary>
 internal static class TimelineFrame
 {
@@ -17,9 +18,12 @@ internal static class TimelineFrame
         json.WriteString("name", run.Scenario.Name);
         json.WriteString("seed", run.Result.Seed.ToString());
         json.WriteNumber("end", run.End);
+        // The command line that repeats the run.
         json.WriteString("repeat", run.Repeat);
         json.WriteNumber("events", run.Recording.Events.Count);
+        // The page keeps only every Nth heartbeat. This is N.
         json.WriteNumber("keepEvery", columns.KeepEvery);
+        // The first claim or invariant that the run violated, if any.
         if (run.Broken is { } broken)
         {
             json.WriteNumber("broken", broken.At.Ticks);
@@ -78,6 +82,7 @@ internal static class TimelineFrame
         json.WriteStartArray("bands");
         foreach (var band in row.Bands)
         {
+            // Each band is the array [start, end, CSS class, label, number of the event with which it began].
             json.WriteStartArray();
             json.WriteNumberValue(band.From);
             json.WriteNumberValue(band.Until);

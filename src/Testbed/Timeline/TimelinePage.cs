@@ -41,6 +41,7 @@ internal static class TimelinePage
                 "style" => style,
                 "script" => script,
                 "title" => HtmlEncode($"{run.Scenario.Name}, seed {run.Result.Seed}"),
+                // The "frame" is the overview that the page shows before it has unpacked the events.
                 "frame" => RenderFrameJson(run, columns),
                 "events" => DeflateToBase64(columns.Write),
                 "changes" => DeflateToBase64(stream => ChangeColumns.Write(stream, run, columns)),

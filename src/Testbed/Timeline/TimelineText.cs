@@ -23,6 +23,7 @@ internal static class TimelineText
         "name" => Encode(run.Scenario.Name),
         "summary" => Encode(run.Scenario.Summary),
         "seed" => run.Result.Seed.ToString(),
+        // The command line that repeats the run.
         "repeat" => Encode(run.Repeat),
         "verdict" => Encode(FormatVerdict(run)),
         "verdict-class" => GetVerdictClass(run),
@@ -50,12 +51,14 @@ internal static class TimelineText
 
     private static bool IsHeld(TimelineRun run) => run.Result.Verdict == Scenarios.Verdict.Held;
 
+    /// <summary>Returns the run's duration and number of events, and says which events the page leaves out.</summary>
     private static string RenderFacts(TimelineRun run, EventColumns columns)
     {
         var text =
             $"virtual {HumanFormat.Duration(run.Result.VirtualTime)}, {HumanFormat.Count(run.Result.Events, "event")}";
         if (columns.KeepEvery > 1)
             text += $"; of the heartbeats, one in {columns.KeepEvery} is on this page";
+        // Before that time, the page has only the bands (the labelled intervals of the chart) and the key events.
         if (columns.OmittedBefore > 0)
             text +=
                 $"; of what came before {HumanFormat.RunTime(new TimeSpan(columns.OmittedBefore))} only bands and "
@@ -64,6 +67,10 @@ internal static class TimelineText
         return Encode(text);
     }
 
+    /// <summary>
+    /// Returns the list items that explain a failure: what broke, the chain of its causes, and the injected faults that
+    /// the failure needs.
+    /// </summary>
     private static string RenderExplanation(TimelineRun run)
     {
         if (run.Broken is not { } broken) return "<li>Nothing was broken in this run.</li>";
@@ -75,12 +82,14 @@ internal static class TimelineText
         foreach (var fault in explanation.Faults) AppendItem("needs", fault.Since, node: null, fault.Text, fault.Event);
         return list.ToString();
 
+        // The page's script reads the event's number from data-e, to select that event when the item is clicked.
         void AppendItem(string label, TimeSpan at, NodeId? node, string text, long number) => list
             .Append($"<li class=\"{label}\" data-e=\"{number}\"><b>{label}</b> <time>{HumanFormat.RunTime(at)}</time> ")
             .Append($"<i>{Encode(node is { } known ? run.Scenario.Cluster.NameOf(known) : "")}</i> ")
             .Append($"<span>{Encode(text)}</span></li>\n");
     }
 
+    /// <summary>Returns a table row for each of the last <see cref="MaxRows"/> key events.</summary>
     private static string RenderKeyEvents(TimelineRun run)
     {
         var story = run.Result.Story;

@@ -9,6 +9,11 @@ namespace Ocf.TestbedCli;
 /// <c>ocf transaction crash-test --real</c> (paper 4.3.6). Kills each process that takes part in a transaction before
 /// and after each store's prepare and commit. Then checks that the transaction committed in all stores or in none.
 /// </summary>
+/// <remarks>
+/// The "victim" is the process that is killed: the client program, a database server (a store), or one of three nodes.
+/// A "moment" is a crash point, such as just before one store's commit. A transaction is "in doubt" while a store has
+/// prepared it, and has neither committed nor rolled it back.
+/// </remarks>
 internal sealed class CrashMatrix(CrashSite site, CrashProgram program, TextWriter output)
 {
     /// <summary>The hidden option that starts this program as the client process that is to be killed.</summary>
@@ -41,6 +46,7 @@ internal sealed class CrashMatrix(CrashSite site, CrashProgram program, TextWrit
     private int _committed;
     private TimeSpan _longestInDoubt;
 
+    /// <summary>Creates the stores and nodes, runs all crashes, and returns the exit code.</summary>
     /// <param name="stride">
     /// Kill each victim at every Nth crash point. Each victim starts one point later than the previous victim.
     /// </param>
@@ -93,6 +99,7 @@ internal sealed class CrashMatrix(CrashSite site, CrashProgram program, TextWrit
         // outcome.
         if (isKilled && program.Moments[moment].Operation == WatchedStore.Commit) reportedCommit ??= true;
         await site.StartStoresAsync(stop);
+        // Recover through a node that has not been killed.
         var recoveryNode = victim == CrashSite.Member ? CrashSite.Participant : CrashSite.Member;
         var timeInDoubt = await RecoverAsync(recoveryNode, description, stop);
         var committedStores = await program.FindAsync(number, stop);
@@ -101,7 +108,8 @@ internal sealed class CrashMatrix(CrashSite site, CrashProgram program, TextWrit
             throw new CommandFailure(
                 ExitCode.ClaimFailed, $"{description}: committed only in {string.Join(" and ", committedStores)}");
         var outcome = isCommitted ? "committed" : "rolled back";
-        if (reportedCommit == !isCommitted)
+        var contradictsClient = reportedCommit is not null && reportedCommit != isCommitted;
+        if (contradictsClient)
             throw new CommandFailure(
                 ExitCode.ClaimFailed, $"{description}: {outcome}, and the program was told otherwise");
         if (!isKilled) return false;
@@ -111,6 +119,7 @@ internal sealed class CrashMatrix(CrashSite site, CrashProgram program, TextWrit
         return true;
     }
 
+    /// <summary>Runs one transaction, and kills the victim when the transaction reaches the crash point.</summary>
     /// <returns>
     /// Whether the victim was killed, and whether the client saw a commit. The latter is null if it is unknown.
     /// </returns>
@@ -142,6 +151,7 @@ internal sealed class CrashMatrix(CrashSite site, CrashProgram program, TextWrit
         }
     }
 
+    /// <summary>Runs recovery on the node until no transaction is in doubt. Fails the test after a timeout.</summary>
     /// <returns>The time until no transaction was left in doubt.</returns>
     private async Task<TimeSpan> RecoverAsync(string node, string description, CancellationToken stop)
     {

@@ -6,11 +6,16 @@ using Ocf.Client;
 
 namespace Ocf.TestbedCli;
 
-/// <summary>A client of a <see cref="CrashSite"/> whose transactions write a number into three stores.</summary>
+/// <summary>
+/// The client program of the crash tests for distributed transactions. Each of its transactions writes a number into
+/// the three stores of a <see cref="CrashSite"/>: PostgreSQL, MariaDB, and the cluster's own node store. A test kills a
+/// process in mid-commit, recovers, and then looks up which stores have the number.
+/// </summary>
 internal sealed class CrashProgram(string folder, ITransactionStore[] stores)
 {
     public IReadOnlyList<ITransactionStore> Stores => stores;
 
+    /// <summary>All crash points: before and after the prepare and the commit of each store.</summary>
     public IReadOnlyList<CrashMoment> Moments { get; } =
     [
         .. from order in new[] { WatchedStore.Prepare, WatchedStore.Commit }
@@ -36,6 +41,10 @@ internal sealed class CrashProgram(string folder, ITransactionStore[] stores)
         await program.WriteAsync(words[1], moment, self.Kill, stop);
     }
 
+    /// <summary>
+    /// Writes the number into all stores in one transaction, and calls <paramref name="kill"/> at the crash point
+    /// <paramref name="moment"/>.
+    /// </summary>
     /// <returns>Whether the transaction committed, or null if the client did not learn the outcome.</returns>
     public async Task<bool?> WriteAsync(string number, CrashMoment moment, Action kill, CancellationToken stop)
     {
@@ -45,6 +54,7 @@ internal sealed class CrashProgram(string folder, ITransactionStore[] stores)
             await using var transaction = await transactions.BeginAsync(cancellation: stop);
             foreach (var store in stores)
             {
+                // The wrapper reports each crash point that the store passes.
                 var watched = new WatchedStore(store, passed => { if (passed == moment) kill(); });
                 var branch = ((WatchedStore.Branch)await transaction.JoinAsync(watched, stop)).Inner;
                 if (branch is NodeStoreBranch own) own.Set(number, "");

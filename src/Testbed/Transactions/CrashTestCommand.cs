@@ -9,7 +9,7 @@ namespace Ocf.TestbedCli;
 /// <summary>
 /// <c>ocf transaction crash-test</c>: clients run transactions over the stores of three simulated nodes. The test cuts
 /// a node's power at one step after another, and continues from every disk state that the power loss could leave. With
-/// <c>--real</c>, the command runs the <see cref="CrashMatrix"/> instead.
+/// <c>--real</c>, the command kills real processes instead (see <see cref="CrashMatrix"/>).
 /// </summary>
 internal static class CrashTestCommand
 {
@@ -32,6 +32,7 @@ internal static class CrashTestCommand
             - {id: nothing-is-left-prepared, that: "up(all) and prepared(all) == 0", within: 1m, hold: 3s}
         """;
 
+    /// <summary>By default, the power is cut in every 50th step of a node. A step handles one input.</summary>
     private const int DefaultStride = 50;
 
     /// <summary>The virtual time by which all clients have finished, so that later crashes need no testing.</summary>
@@ -56,7 +57,7 @@ internal static class CrashTestCommand
         };
         command.SetAction(async (parsed, stop) =>
         {
-            // The crash matrix starts this command with the hidden option as the client that is to be killed.
+            // With --real, the test starts this command again with the hidden option, as the client that is to die.
             if (parsed.GetValue(victim) is [_, ..] words)
             {
                 await CrashProgram.DieAsync(words, stop);
@@ -89,6 +90,7 @@ internal static class CrashTestCommand
                     scenario, seed, RunOptions.Default, new CrashPoint(node, step, PowerToo: true)))
                 {
                     crashes++;
+                    // Story is the run's timeline, which shows when the power was cut.
                     isPastEnd = run.Story.Any(change =>
                         change.What is PowerChanged { IsOn: false } && change.Time > WorkloadEnd.Ticks);
                     if (Failure.FirstOf(run) is not { } failure) continue;

@@ -7,6 +7,10 @@ namespace Ocf.TestbedCli;
 /// <summary>
 /// A new database server with a table <c>t</c> of numbers. It listens on a socket in its folder, and on no port.
 /// </summary>
+/// <param name="folder">The folder for the server's data and socket.</param>
+/// <param name="setup">The command lines that create the folder and initialize the database.</param>
+/// <param name="command">The command line that runs the server.</param>
+/// <param name="source">Opens connections to the server.</param>
 internal sealed class DatabaseServer(string folder, string[][] setup, string[] command, DbDataSource source)
     : IDisposable
 {
@@ -62,6 +66,7 @@ internal sealed class DatabaseServer(string folder, string[][] setup, string[] c
             DataSources.MariaDb(folder));
     }
 
+    /// <summary>Initializes the database, starts the server, and creates the table.</summary>
     public async Task CreateAsync(CancellationToken stop)
     {
         foreach (var step in setup)
@@ -107,8 +112,8 @@ internal sealed class DatabaseServer(string folder, string[][] setup, string[] c
     }
 
     /// <summary>
-    /// Removes the shared memory segment that a killed PostgreSQL leaves behind. Line 7 of its lock file has the key
-    /// and id.
+    /// Removes the shared memory segment that a killed PostgreSQL leaves behind. Line 7 of its lock file has the
+    /// segment's key and id.
     /// </summary>
     private void RemoveSharedMemory()
     {

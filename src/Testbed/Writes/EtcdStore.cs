@@ -4,8 +4,8 @@ using System.Text;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Three members of etcd with their default settings, written to by gRPC. The clients of a member share a connection,
-/// as those of one process do with etcd's own library.
+/// Runs an etcd cluster of three members with default settings, so that its write performance can be measured. The
+/// clients write by gRPC. The clients of one member share a connection, as they would with etcd's own library.
 /// </summary>
 internal sealed class EtcdStore : MeasuredStore
 {
@@ -29,6 +29,7 @@ internal sealed class EtcdStore : MeasuredStore
                 "--listen-client-urls", Url(i, ClientPort), "--advertise-client-urls", Url(i, ClientPort));
     }
 
+    /// <summary>Returns a function that writes a key through the member with that number.</summary>
     public override StoreWriter Connect(int number)
     {
         var put = new Uri($"{Url(number, ClientPort)}/etcdserverpb.KV/Put");

@@ -26,6 +26,7 @@ internal abstract class MeasuredStore(string name) : IDisposable
         _folder.Delete(recursive: true);
     }
 
+    /// <summary>Returns a member's own loopback address. Numbers beyond the last member wrap around.</summary>
     protected static string AddressOf(int member) => $"127.63.1.{member % Members + 1}";
 
     protected string PathOf(string file) => Path.Combine(_folder.FullName, file);

@@ -5,8 +5,8 @@ using Ocf.Real;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Ocf's replicated state as a store to measure. Its three nodes start from an aged state, in which every bounded
-/// history is full. Each client has its own connection.
+/// Runs Ocf's replicated state as a store whose writes are benchmarked. Its three nodes start from an aged state, in
+/// which every bounded history is full, as after long use. Each client has its own connection.
 /// </summary>
 internal sealed class OcfStore : MeasuredStore
 {
@@ -23,6 +23,7 @@ internal sealed class OcfStore : MeasuredStore
             nodes: { {{string.Join(", ", nodes)}} }
             properties: {fencing-enabled: false}
             """);
+        // From that cluster file, create each node's configuration (nI.yaml) and its aged data directory (dI).
         AgedState.Restore(
             PathOf("n0.yaml"),
             Enumerable.Range(0, Members).Select(i => ($"n{i}", PathOf($"n{i}.yaml"), PathOf($"d{i}"))));
@@ -34,10 +35,12 @@ internal sealed class OcfStore : MeasuredStore
                 "--no-realtime");
     }
 
+    /// <summary>Fills the running nodes' in-memory caches and histories, which the aged data does not cover.</summary>
     public Task AgeAsync(CancellationToken stop) =>
         AgingWorkload.RunAsync([.. Enumerable.Range(0, Members).Select(ClientOf)], stop);
 
     public override StoreWriter Connect(int number) => ClientOf(number).State.SetAsync;
 
+    /// <summary>Creates a client on a node's socket. Client numbers are spread over the nodes in turn.</summary>
     private Cluster ClientOf(int number) => new(PathOf($"s{number % Members}"));
 }

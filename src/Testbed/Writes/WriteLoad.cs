@@ -51,6 +51,7 @@ internal sealed class WriteLoad(MeasuredStore store, int clients)
         {
             try
             {
+                // A round of zero length makes one write for each client.
                 await RunRoundAsync(TimeSpan.Zero, stop);
                 break;
             }

@@ -37,6 +37,7 @@ internal static class WritesCommand
             using var signals = new HeldSignals(terminal, "stopping the servers");
             var stop = signals.FirstInterrupt;
             using var ocfStore = new OcfStore();
+            // Give the cluster the history of long use, so that it is not measured in its best, fresh state.
             await ocfStore.AgeAsync(stop);
             using var etcdStore = parsed.GetValue(etcd) is { } program ? new EtcdStore(program.FullName) : null;
             WriteLoad[] loads = etcdStore is null

@@ -22,6 +22,8 @@ internal sealed class ApplicationProcess
 
     // The machine's power generation when this process started. The process has ended once it differs.
     private readonly int _powerGeneration;
+
+    // One bridge for each connection of the application. It carries requests to the simulated node, and answers back.
     private readonly List<ClientBridge> _bridges = [];
     private readonly Queue<Action> _inputs = new();
 
@@ -47,6 +49,7 @@ internal sealed class ApplicationProcess
 
     public bool HasEnded => _node.PowerGeneration != _powerGeneration;
 
+    /// <summary>Queues the start of the application as its first input.</summary>
     public void Start(Func<ApplicationNode, Task> entryPoint, StoreServer store, Random random) => Post(() =>
     {
         var cluster = new Cluster(NodeName) { Dial = ConnectAsync, Time = Clock };
@@ -69,7 +72,10 @@ internal sealed class ApplicationProcess
             RunInput(() => _bridges.RemoveAll(static bridge => !bridge.DeliverAnswers()));
     }
 
-    /// <inheritdoc cref="SerialPool.VerifyCallerIs"/>
+    /// <summary>
+    /// Whether the calling code belongs to this process and runs while one of its inputs is being handled. If not, the
+    /// violation is recorded, and the test fails.
+    /// </summary>
     public bool MayAct() => _run.Pool.VerifyCallerIs(this);
 
     /// <summary>Adds an event of this node to the run's timeline.</summary>
@@ -117,6 +123,8 @@ internal sealed class ApplicationProcess
             return Task.FromException<ITransport>(new NodeUnavailableException($"{path}: the node does not run"));
         var bridge = new ClientBridge(_run.World, _node, this);
         _bridges.Add(bridge);
+
+        // The bridge holds the node's end of the connection. The application gets the opposite end.
         return Task.FromResult<ITransport>(bridge.NodeEnd.Peer);
     }
 }

@@ -48,6 +48,7 @@ internal sealed class ApplicationSlice(Func<ISimulatedApplication> createApplica
 
     private sealed class AlwaysChecker(ApplicationRun run) : IChecker
     {
+        // A change of this aspect makes the testbed call Look, which returns a violation or null.
         public Aspect Judges => Aspect.Scenario;
 
         public string? Look() => run.FailureMessage;
@@ -55,6 +56,7 @@ internal sealed class ApplicationSlice(Func<ISimulatedApplication> createApplica
 
     private sealed class EventuallyChecker(ApplicationRun run) : IChecker
     {
+        // This checker has no safety condition. It only reports, in Missing, what has yet to happen.
         public Aspect Judges => Aspect.None;
 
         public string? Look() => null;

@@ -42,6 +42,7 @@ internal static class ApplicationWorker
         var application = new ApplicationSlice(() => CreateApplication(type), pool);
         var report = TryRun(application, pool, command, inputFile, failureFolder);
         if (optionalArguments is [var path]) File.WriteAllText(path, JsonSerializer.Serialize(report));
+        // "held" is the verdict of a run in which all claims and invariants were true.
         else Console.WriteLine(report.Failure ?? "held");
         // The application may have started a thread that would keep the process alive.
         Environment.Exit(report.Failure is null ? 0 : 1);
@@ -118,8 +119,8 @@ internal static class ApplicationWorker
             },
         };
         var text = File.ReadAllText(inputFile);
-        // Coyote, the engine of the search, starts system timers of its own, so the pool cannot check for the
-        // application's during the search. One ordinary run therefore checks the determinism first.
+        // Coyote, the engine of the search, starts system timers of its own. During the search, the thread pool
+        // therefore cannot detect that the application uses a real timer, so one ordinary run checks determinism first.
         var scenario = test.Read(text);
         var first = ScenarioRunner.Run(scenario, scenario.Seeds.All().First());
         EnsureFinished(application, scenario, first);

@@ -29,8 +29,8 @@ internal sealed class MachineClock(ApplicationProcess process, World world, Acti
     }
 
     /// <summary>
-    /// Schedules a timer to fire when the machine's clock reads <paramref name="dueTimestamp"/>. Schedules it again if
-    /// the clock is not there yet by then, as when it is frozen.
+    /// Schedules a timer to fire when the machine's clock reads <paramref name="dueTimestamp"/>. If the clock has not
+    /// reached that value at the scheduled time, for example because it is frozen, the timer is scheduled again.
     /// </summary>
     private void Schedule(VirtualTimer timer, long version, long dueTimestamp)
     {
@@ -46,6 +46,7 @@ internal sealed class MachineClock(ApplicationProcess process, World world, Acti
 
     private void StartTimer(VirtualTimer timer, TimeSpan dueTime)
     {
+        // MayAct is false if the caller runs outside the application's simulated process, which fails the test.
         if (process.MayAct()) Schedule(timer, timer.Version, GetTimestamp() + dueTime.Ticks);
     }
 

@@ -62,8 +62,10 @@ internal sealed class DevMachine(MachineFolder folder, bool hasMonitor, Terminal
     private void PowerOn()
     {
         Directory.CreateDirectory(folder.RunFolder);
+        // Resource agents keep their volatile files in these folders, which a power-off removes.
         Environment.SetEnvironmentVariable("HA_RSCTMP", folder.RunFolder);
         Environment.SetEnvironmentVariable("HA_VARRUN", folder.RunFolder);
+        // Keep the node from notifying a systemd that has started this process.
         Environment.SetEnvironmentVariable("NOTIFY_SOCKET", null);
         if (_nodePid == 0)
             _nodePid = Start(
@@ -81,8 +83,10 @@ internal sealed class DevMachine(MachineFolder folder, bool hasMonitor, Terminal
     /// <summary>Starts <c>ocf</c> with its output appended to a log, and stores and returns its process id.</summary>
     private static int Start(string log, string pidFile, params string[] command)
     {
+        // The shell redirects its output to $0, which is the log, and replaces itself with the remaining arguments.
         string[] arguments =
             ["-c", """exec "$@" < /dev/null >> "$0" 2>&1""", log, .. ProcessImage.SelfCommand, .. command];
+        // The shell inherits standard input, output and error: descriptors 0, 1 and 2.
         var pid = Spawn.StartDetached(Launch.ForCommand(["/bin/sh", .. arguments]), 0, 1, 2);
         // A negative result is the negated error number.
         if (pid < 0)
@@ -111,10 +115,11 @@ internal sealed class DevMachine(MachineFolder folder, bool hasMonitor, Terminal
             Thread.Sleep(1);
         }
 
+        // Without the run folder, the machine was already off.
         if (!Directory.Exists(folder.RunFolder)) return;
         ForgetNode();
-        // Forget the boot id. The kernel's does not change, so the node would mistake the power cycle for a process
-        // restart.
+        // Delete the stored boot id. The kernel's boot id does not change here, so the node would otherwise mistake the
+        // power cycle for a restart of its process.
         var bootIdFile = folder.PathOf("data/agents/boot");
         if (File.Exists(bootIdFile)) File.Delete(bootIdFile);
         File.Delete(BootNotesFile.GetPath(folder.Socket));

@@ -18,6 +18,8 @@ internal static class RecoverCommand
             Description = "All absent members: you confirm that they are off. Without it nothing is changed",
             HelpName = "NODE,...",
         };
+        // A view is printed with its epoch before a dot. Recovery skips further epochs beyond the given one, so the
+        // maximum leaves room for that gap.
         var after = NumberOption.CreateOptional(
             "--after-epoch",
             "N",
@@ -43,7 +45,7 @@ internal static class RecoverCommand
     private static async Task RecoverAsync(
         Cluster node, string? confirmedLost, ulong afterEpoch, TextWriter output, CancellationToken stop)
     {
-        // A request without lost nodes only asks for the plan.
+        // A request without lost nodes is a dry run, which only asks for the plan. The answer has a single part.
         var planRequest = new RecoverCluster(Lost: default, File: default, By: "");
         var plan = (await node.CallAsync<RecoveryPlan>(planRequest, stop)).Parts[0];
         if (plan.Refusal != "") throw new RequestRefusedException(plan.Refusal);
@@ -51,16 +53,20 @@ internal static class RecoverCommand
         var cluster = ConfigurationApplier.Read(running.File, "the running configuration").Cluster;
         var lost = plan.Lost.Select(cluster.NameOf);
         PrintPlan(plan, cluster, running.Revision, output);
+
+        // Go on only if the operator has confirmed exactly the lost nodes of the plan.
         var confirmedNames = confirmedLost?.Split(',', StringSplitOptions.TrimEntries).ToHashSet();
         if (confirmedNames is null || !confirmedNames.SetEquals(lost))
             throw new RequestRefusedException(
                 "nothing was changed: make sure that all lost nodes are off, then run: "
                 + $"ocf cluster recover --lost {string.Join(',', lost)}");
 
+        // The recovery installs a cluster file in which the nodes that the plan names have no votes.
         var removeVotes = new Scenarios.SetVotes(plan.Voteless.Select(cluster.NameOf), "0");
         var file = EditCommand.ApplyEdit(removeVotes, running.File);
         var request = new RecoverCluster(
             plan.Lost, new(file), $"{Environment.UserName}@{Environment.MachineName}", afterEpoch);
+        // The node may restart before it answers, so a missing response is no error.
         var response = await node.TryCallAsync<RecoveryPlan>(request, stop);
         if (response?.Parts is [{ Refusal: not "" and var reason }])
             throw new RequestRefusedException(reason);
@@ -83,6 +89,7 @@ internal static class RecoverCommand
             $"The survivors may lack what was committed without them: the configuration after change {revision}, "
             + "operators' commands, attributes, tickets and applications' state. A replica that they promote may lack "
             + "writes. A lost node that still runs causes a split brain.");
+        // IsUndated: the survivors cannot estimate how far an earlier recovery, unknown to them, has raised the epoch.
         if (plan.IsUndated)
             output.WriteLine(
                 "If a lost node was itself recovered or restored, add --after-epoch with the last view in its log, or "

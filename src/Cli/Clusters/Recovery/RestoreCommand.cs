@@ -12,6 +12,7 @@ internal static class RestoreCommand
         var file = new Argument<string>("FILE") { Description = "A file of 'ocf cluster backup'" };
         var after = NumberOption.CreateOptional(
             "--after-epoch", "N", "The last known view of the cluster, before its dot; the same on all nodes", min: 1,
+            // The maximum leaves room for the epochs that a restore skips.
             (int)(Nodes.EpochGaps.MaxEpoch - Nodes.EpochGaps.Restore));
         var command = new Command("restore", "Write a backup onto this stopped, empty node; repeat on every node")
         {

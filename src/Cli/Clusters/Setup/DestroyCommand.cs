@@ -34,6 +34,7 @@ internal static class DestroyCommand
             foreach (var path in paths.Where(Path.Exists)) terminal.Output.WriteLine($"  {path}");
             if (parsed.GetValue(dryRun))
             {
+                // Also preview the effects of leaving, if the node has quorum and runs a release that can preview them.
                 if (await installation.TryGetStatusAsync(node.Name) is { IsQuorate: true, IsOfEarlierRelease: false })
                     await ChangeCommand.SendAsync(
                         new(OperatorAction.Leave), installation.SocketPathOf(node.Name), isDryRun: true, terminal,
@@ -45,7 +46,8 @@ internal static class DestroyCommand
             await StopAsync(installation, cluster, node, TimeSpan.FromSeconds(parsed.GetValue(timeout)), terminal);
             if (installation.IsService) await DisableServiceAsync(terminal);
             if (Directory.Exists(data)) await DeleteDataAsync(data);
-            foreach (var path in paths[1..]) DurableFile.Delete(path);
+            var filePaths = paths[1..]; // All but the data directory.
+            foreach (var path in filePaths) DurableFile.Delete(path);
             terminal.Output.WriteLine(file.Cluster.AllNodes.Count == 1
                 ? "destroyed"
                 : $"destroyed here; if other nodes still list {node.Name}, use 'ocf node add' or 'remove' there");
@@ -55,7 +57,9 @@ internal static class DestroyCommand
     /// <summary>Refuses to delete a data directory that has content, unless it is marked as this node's.</summary>
     private static void CheckOwner(string data, string node)
     {
-        if (!Directory.Exists(data) || Directory.GetFileSystemEntries(data).All(each => each.EndsWith("/lock"))) return;
+        if (!Directory.Exists(data)) return;
+        var hasOnlyLockFile = Directory.GetFileSystemEntries(data).All(each => each.EndsWith("/lock"));
+        if (hasOnlyLockFile) return;
         var ownerFile = Path.Combine(data, "agents", "node");
         if (!File.Exists(ownerFile) || File.ReadAllText(ownerFile).Trim() != node)
             throw new CommandFailure(
@@ -69,12 +73,17 @@ internal static class DestroyCommand
             throw new CommandFailure(ExitCode.Usage, "not confirmed, nothing was changed; a script needs --yes");
     }
 
+    /// <summary>
+    /// Makes the node leave the cluster, which stops its resources. Refuses if the node runs but does not answer, if
+    /// the socket belongs to another node, or if a resource would keep running.
+    /// </summary>
     private static async Task StopAsync(
         Installation installation, string cluster, NodeConfiguration node, TimeSpan timeout, Terminal terminal)
     {
         var socket = installation.SocketPathOf(node.Name);
         if (await installation.TryGetStatusAsync(node.Name) is not { } status)
         {
+            // The node does not answer. If its cluster port is in use, it is probably running nevertheless.
             var addresses = new HostNames(installation.DataDirectoryOf(cluster, node.Name)).AddressesOf(node.Address);
             if (addresses.Any(address => IsBound(new IPEndPoint(address, node.Port))))
                 throw Refusal($"{node.Name} seems to run, and does not answer at {socket}; stop it, or give --socket");
@@ -123,6 +132,7 @@ internal static class DestroyCommand
                 foreach (var entry in entries)
                     if (entry is DirectoryInfo folder) folder.Delete(recursive: true);
                     else entry.Delete();
+                // Sync the data directory, which contains this path, so that the deletions survive a power cut.
                 DurableFile.SyncEntry(Path.Combine(data, "lock"));
                 return;
             }

@@ -36,6 +36,7 @@ internal static class InitCommand
                 return;
             }
 
+            // Set up and start the node on this machine.
             var cluster = file.Cluster;
             var self = installation.FindLocalNode(file.Cluster);
             var localNode = cluster.Nodes[self.Index];
@@ -44,6 +45,8 @@ internal static class InitCommand
             var endPoint = await installation.ResolveEndPointAsync(cluster, self);
             installation.Write(text, installation.KeyPathsOf(file).Zip([key]));
             await installation.StartAsync(localNode.Name);
+
+            // Hand the cluster file and the key to each other node that joins.
             string[] others = [.. cluster.Names.Except([localNode.Name])];
             if (others.Length == 0 || parsed.GetValue(noWait)) return;
             await new Invitation(cluster, [text, key], terminal)

@@ -94,7 +94,7 @@ internal sealed class Invitation(ClusterConfiguration cluster, byte[][] files, T
     private async Task HandleConnectionAsync(Socket socket, X509Certificate2 certificate, CancellationToken stop)
     {
         var peer = socket.RemoteEndPoint;
-        var node = default(string);
+        string? node = null; // Set once the peer has spent a token.
         try
         {
             using var channel = new JoinChannel(socket, stop);
@@ -129,6 +129,7 @@ internal sealed class Invitation(ClusterConfiguration cluster, byte[][] files, T
     {
         var entry =
             _unspentTokens.FirstOrDefault(each => CryptographicOperations.FixedTimeEquals(each.Value.Secret, secret));
+        // If no token matches, the entry's key is null, and so no node is found.
         if (cluster.Nodes.FirstOrDefault(each => each.Name == entry.Key) is not { } invited) return null;
         var offer = new JoinOffer(cluster.Name, invited.Name, invited.Address, IsNew: Admit is not null, ClusterId);
         await channel.SendAsync(offer.ToFrame());
@@ -142,7 +143,7 @@ internal sealed class Invitation(ClusterConfiguration cluster, byte[][] files, T
         try
         {
             if (Admit is not null) await Admit();
-            await channel.SendAsync([]);
+            await channel.SendAsync([]); // An empty frame confirms the join.
             _outcomes[node] = null;
             terminal.Output.WriteLine($"{node}: joined");
         }

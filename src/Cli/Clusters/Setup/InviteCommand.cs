@@ -14,8 +14,8 @@ namespace Ocf.Cli;
 /// </summary>
 /// <remarks>
 /// The command serves an <see cref="Invitation"/>, from which each invited machine fetches the cluster file and the
-/// keys with a one-time token. A new node gets a file that already includes it. The cluster itself is changed only once
-/// that node runs, by the callback <c>admit</c>.
+/// keys with a one-time token. A new node gets a file that already includes it. The running cluster is changed only
+/// once that node runs: the invitation then calls back to add it.
 /// </remarks>
 internal static class InviteCommand
 {
@@ -43,7 +43,7 @@ internal static class InviteCommand
             var current = ConfigurationApplier.Read(fileBytes, installation.ConfigPath).Cluster;
             var self = installation.FindLocalNode(current);
 
-            // Stays null if all the named nodes are configured already.
+            // The callback that adds the new node to the cluster. Stays null if all the nodes are configured already.
             var admit = default(Func<Task>);
             if (FindNewNode(nodes, parsed.GetValue(zone) ?? "", current) is { } added)
             {
@@ -60,21 +60,24 @@ internal static class InviteCommand
                 return;
             }
 
+            // Serve the cluster file and the keys until the nodes have joined.
             var file = ConfigurationApplier.Read(fileBytes, installation.ConfigPath);
             byte[][] files = [fileBytes, .. installation.KeyPathsOf(file).Select(File.ReadAllBytes)];
             var invitation = new Invitation(file.Cluster, files, terminal)
             {
                 Admit = admit, ClusterId = installation.Revision.Evidence.Cluster,
             };
+            var endPoint = await installation.ResolveEndPointAsync(file.Cluster, self);
+            var invitedNames = nodes.Select(node => NodeName.AsIn(file.Cluster.Names, node.Name)).Distinct();
+            var joinOptions = installation.IsService ? " --start --enable" : "";
             await invitation.ServeAsync(
-                await installation.ResolveEndPointAsync(file.Cluster, self),
-                [.. nodes.Select(node => NodeName.AsIn(file.Cluster.Names, node.Name)).Distinct()],
-                installation.IsService ? " --start --enable" : "", TimeSpan.FromSeconds(parsed.GetValue(timeout)));
+                endPoint, [.. invitedNames], joinOptions, TimeSpan.FromSeconds(parsed.GetValue(timeout)));
         });
     }
 
     /// <summary>
-    /// Prepares the cluster file that includes a new node, and the request that adds the node once it has joined.
+    /// Returns the cluster file with the new node added, and a callback that adds the node to the running cluster. The
+    /// callback runs a procedure: a change in several steps that the cluster carries out itself.
     /// </summary>
     private static async Task<(byte[] File, Func<Task>? Admit)> PrepareNewNodeAsync(
         NodeConfiguration added, int? number, bool isForced, string socket, byte[] fileBytes,
@@ -92,7 +95,7 @@ internal static class InviteCommand
                 ProcedureKind.AddNode, NodeContact.FromConfiguration(new NodeId((byte)edit.Number), added),
                 added.Zone, key);
 
-            // Do a dry run first, so that the key is not handed out for a change that would be refused.
+            // Do a dry run first, so that the node is not given the cluster's key if adding it would be refused.
             await new ProcedureClient(cluster, goal, isForced).RunAsync(isDryRun: true);
             admit = () => RunAsync(socket, async later =>
             {
@@ -138,8 +141,12 @@ internal static class InviteCommand
         foreach (var node in nodes)
         {
             if (cluster.Nodes.FirstOrDefault(each => NodeName.Same(each.Name, node.Name)) is not { } known)
-                return nodes.Length == 1 ? node with { Zone = zone } : throw new CommandFailure(
+            {
+                if (nodes.Length == 1) return node with { Zone = zone };
+                throw new CommandFailure(
                     ExitCode.Usage, $"'{node.Name}' is new, and nodes are added one at a time; invite it alone");
+            }
+
             if (zone != "" && zone != known.Zone)
                 throw new CommandFailure(
                     ExitCode.Exists, $"'{node.Name}' is configured already; change its zone with 'ocf config apply'");
@@ -160,8 +167,8 @@ internal static class InviteCommand
 
     /// <summary>
     /// Asks the cluster for the number of a new node. The number of a removed node should not be used again, but the
-    /// cluster may have no record of that removal. So the request has a lower bound: the most node numbers that any
-    /// configuration in the history has used.
+    /// cluster may have no record of that removal. So the request has a lower bound: the largest node count of any
+    /// revision of the cluster file.
     /// </summary>
     private static async Task<int> NextNumberAsync(RunningCluster cluster, ClusterConfiguration current)
     {

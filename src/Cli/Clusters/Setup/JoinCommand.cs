@@ -46,19 +46,26 @@ internal static class JoinCommand
         });
     }
 
+    /// <summary>
+    /// Runs the joining side of the exchange with the inviter: accepts the offer, receives the cluster file and the
+    /// keys, starts the node, and confirms. An empty message is an acknowledgement.
+    /// </summary>
     private static async Task JoinAsync(
         JoinChannel channel, Installation installation, Terminal terminal, CancellationToken stop)
     {
         var offer = JoinOffer.Parse(await channel.ReceiveAsync());
         await installation.CheckCanBecomeNodeAsync(offer.Cluster, offer.Node, offer.Address);
         await channel.SendAsync([]); // Accept the offer, which spends the token.
+
         var text = await channel.ReceiveAsync();
         var keys = new List<(string, byte[])>();
         foreach (var path in installation.KeyPathsOf(ConfigurationApplier.Read(text, "the received configuration")))
             keys.Add((path, await channel.ReceiveAsync()));
         installation.Write(text, keys, offer.Id);
         await installation.StartAsync(offer.Node);
-        // The cluster adds only a node that answers, and waits just seconds for that.
+
+        // A new node is not in the configuration yet. The cluster adds it only if it answers, and waits just seconds
+        // for the answer, so wait here until the daemon is up.
         if (offer.IsNew) terminal.Error.WriteLine($"waiting until {offer.Node} runs; the cluster adds it then");
         while (offer.IsNew && await installation.TryGetStatusAsync(offer.Node) is null)
             await Task.Delay(TimeSpan.FromMilliseconds(200), stop);

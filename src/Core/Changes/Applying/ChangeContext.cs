@@ -50,7 +50,7 @@ internal sealed class ChangeContext(ComponentContext node, RestartSettingsFinder
     /// <summary>Zero for a cluster that was never recovered or restored.</summary>
     public ulong GenerationNumber => Generation?.Number ?? 0;
 
-    /// <summary>The last report on "rivals": nodes that have an unrelated history of this cluster.</summary>
+    /// <summary>The last report on "rivals": nodes whose history of this cluster has diverged from ours.</summary>
     public RivalsChanged Rivals { get; private set; } = RivalsChanged.None;
 
     public bool IsQuorate { get; private set; }
@@ -76,7 +76,9 @@ internal sealed class ChangeContext(ComponentContext node, RestartSettingsFinder
     public NodeSet PresentNodes =>
         View is { } view && (IsQuorate || !IsRemote) ? view.Nodes | view.Remotes : NodeSet.Empty;
 
-    /// <inheritdoc cref="AbsentNodeTracker.IsReported"/>
+    /// <summary>
+    /// Whether there is no fencing report to wait for: fencing has reported on the current view, or has never reported.
+    /// </summary>
     public bool IsFencingStateKnown => _absentNodes.IsReported || !_hasFencingReported;
 
     public NodeSet KnownOff => _absentNodes.Current.Off;
@@ -151,10 +153,10 @@ internal sealed class ChangeContext(ComponentContext node, RestartSettingsFinder
     /// since 1970. A recovery or restore continues above that epoch.
     /// </summary>
     /// <remarks>
-    /// The current view's epoch is not enough. Suppose the lost nodes were recovered once already, unknown to the
-    /// survivors, and have gone on to higher epochs. The estimate grows with the age of the history, so the later
-    /// recovery still gets the higher epochs, and with them the higher fencing tokens. The ordering of histories does
-    /// not depend on the estimate.
+    /// The current view's epoch is not enough. Suppose that n1 is cut off, and n2 and n3 are recovered without it and
+    /// go on to higher epochs. If n1 is recovered later, it knows nothing of those epochs. The estimate grows with the
+    /// age of the history, so n1 still gets higher epochs, and with them higher fencing tokens. The ordering of
+    /// histories does not depend on the estimate.
     /// </remarks>
     public ulong EstimateEpochAt(long date)
     {
@@ -171,7 +173,7 @@ internal sealed class ChangeContext(ComponentContext node, RestartSettingsFinder
         return Math.Clamp(epochByAge, epoch, maxEstimate);
     }
 
-    /// <summary>Whether the other members keep their quorum if that node leaves.</summary>
+    /// <summary>Whether the other members keep their quorum if <paramref name="node"/> leaves.</summary>
     public bool KeepsQuorumWithout(NodeId node)
     {
         var staying = (PresentNodes & Configuration.MemberNodes) - node;

@@ -17,6 +17,8 @@ internal sealed class KeyStepRelay(ChangeContext context, RevisionFollower follo
     // The callbacks for the steps that this node has sent and that are not answered yet, by id.
     private readonly SortedList<long, Action<KeyResult, Effects>> _pendingCallbacks = [];
 
+    // A step travels from Send as KeyStepWanted to the target node. That node passes it to its host as a KeyCall, gets
+    // a KeyReply, and answers with KeyStepDone.
     // The steps that peers have requested and that this node's host is carrying out, by the id of the KeyCall.
     private readonly SortedList<long, (NodeId From, KeyStepWanted Wanted)> _runningSteps = [];
     private ulong _incarnation;

@@ -98,16 +98,19 @@ internal sealed class RemovalGuard(ChangeContext context)
         var removed = context.Configuration.AllNodes - next.AllNodes;
         if (MayBeInAcceptedView(removed - _dismissed)) return false;
         var off = FindOffNodes(removed);
-        // A node that was off and has stayed absent may be dismissed too, even if fencing no longer counts it as off.
-        // Example: n3 is off, a view with n3 is proposed, and the proposal is withdrawn. Fencing forgot at the proposal
-        // that n3 is off. But n3 never joined, and a faster member may already have dismissed it. No proof is stored
-        // for such a node below. The exception is a two-node cluster, in which the other node may have quorum alone,
-        // and so may have formed a view with the removed node meanwhile.
+
+        // AbsentSinceOff has the nodes that were once known off and have not joined since. They may be dismissed too.
+        // Example: n3 is off, and a view with n3 is proposed, so fencing forgets that n3 is off. The proposal is then
+        // withdrawn. n3 never joined, and a faster member may already have dismissed it.
+        // This does not hold in a two-node cluster, where the peer may have had quorum alone, and may have formed a
+        // view with the removed node meanwhile.
         var dismissible = PairRules.MayPeerHaveRunAlone(context.Configuration) ? off : off | context.AbsentSinceOff;
         var mayDismissAll = dismissible.Contains(removed) || IsRemovalSettled(removed);
         SetDismissedNodes(mayDismissAll ? removed : NodeSet.Empty, effects);
         var areAllDismissed = _dismissed == removed;
         if (!areAllDismissed || context.PresentNodes.Overlaps(removed)) return false;
+
+        // The removal goes ahead. Store a proof for each node that is off, but none for those only in AbsentSinceOff.
         _proofsRequestedFor = NodeSet.Empty;
         _proofsReceivedFor = NodeSet.Empty;
         if (UsesProofs && context.View is { } view)
@@ -255,9 +258,10 @@ internal sealed class RemovalGuard(ChangeContext context)
     /// </summary>
     private bool MayBeInAcceptedView(NodeSet nodes)
     {
-        if (nodes.IsEmpty || _lastJoinersNotification is not var (joiners, installed)) return false;
+        if (nodes.IsEmpty || _lastJoinersNotification is not var (joiners, installedViewId)) return false;
         // If membership has installed a newer view than the context knows, that view may include any node.
-        return joiners.Overlaps(nodes) || installed.CompareTo(context.View?.Id ?? ViewId.None) > 0;
+        var isContextOutdated = installedViewId.CompareTo(context.View?.Id ?? ViewId.None) > 0;
+        return joiners.Overlaps(nodes) || isContextOutdated;
     }
 
     /// <summary>

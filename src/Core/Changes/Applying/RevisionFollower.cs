@@ -182,6 +182,7 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
         }
 
         // The phase is AwaitingRemoval, which repeats its messages each time the timer fires.
+        // Ask again for proof that the removed nodes are off, restart the timer, and notify those nodes.
         AwaitRemoval(file, effects);
         removalGuard.NotifyRemovedNodes(current.Revision.Number, effects);
     }
@@ -190,14 +191,17 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
     /// <param name="needsFile">A client waits for <see cref="RunningFile"/>.</param>
     public void Advance(bool needsFile, Effects effects)
     {
+        // In any other phase a call to the host is in progress, and its reply must come first.
         if (_phase is not (Phase.Idle or Phase.AwaitingRemoval or Phase.AwaitingPeers)) return;
         var target = FindTargetRevision();
         if (RunningFile is null && (needsFile || target is not null))
         {
+            // First read the file that the node started with, to which a revision is compared.
             effects.Ask(new ReadStartFile(EnterPhase(Phase.Reading)));
         }
         else if (_phase == Phase.Idle || target != _current)
         {
+            // Start on the target, and abandon any wait for an earlier revision.
             _current = target;
             _phase = Phase.Idle;
             _awaitedId = 0;
@@ -205,6 +209,7 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
         }
         else if (_phase == Phase.AwaitingRemoval && target is { File: { } file })
         {
+            // The removed nodes may be off by now.
             TryStartInstall(target, file, effects);
         }
     }
@@ -256,8 +261,8 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
     {
         // A remote node may have been detached during the preparation, which can make a restart necessary.
         if (context.IsRemote) _canApplyLive &= context.GetSettingsRequiringRestart(file.Cluster).Count == 0;
-        // The progress message names the settings that cause a restart. If a live change is still possible here, then
-        // the only remaining cause is a changed key, which is tested next.
+        // The progress message names the settings that cause a restart. If no setting so far needs one, then only a
+        // changed key still can, so the cause is "key-file". The text is unused if the change stays live.
         var restartCauses =
             _canApplyLive ? "key-file" : string.Join(", ", context.GetSettingsRequiringRestart(file.Cluster));
         // The sessions with the peers survive only if their key stays valid.

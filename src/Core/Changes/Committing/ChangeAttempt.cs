@@ -25,10 +25,10 @@ namespace Ocf.Changes;
 /// <item>Write the revision to the replicated state, in one or more commands.</item>
 /// </list>
 /// <para>
-/// This folder takes a cluster file from a request to a committed revision. <c>ChangeQueue</c> runs one
-/// <c>ChangeAttempt</c> at a time. <c>ChangeRules</c>, <c>RenameRules</c> and <c>TicketChangeRules</c> object to unsafe
-/// changes. <c>MemberPreflightCheck</c> asks the members whether they can run the file, and
-/// <c>PreflightCheckResponder</c> answers on each of them.
+/// A step that starts a call or a command returns, and a later <see cref="Advance"/> continues once the answer is in.
+/// The rules produce objections, which are reasons to refuse the file. The operator can override some with
+/// <c>--force</c>. The <c>follower</c> applies committed revisions on this node, and <c>stages</c> tracks the nodes
+/// that are being added or removed.
 /// </para>
 /// </remarks>
 internal sealed class ChangeAttempt(
@@ -187,8 +187,10 @@ internal sealed class ChangeAttempt(
             return;
         }
 
+        // Parse the committed revisions that this node does not run, one for each call of this method.
         _checkedAgainstConfiguration = context.Configuration;
         var lastParsedRevision = _unappliedRevisions.Count > 0 ? _unappliedRevisions[^1].Number : context.Revision;
+        // Zero means that the history has no later revision.
         var nextRevision = history.Numbers.FirstOrDefault(each => each > lastParsedRevision);
         var hasUnparsedRevision = nextRevision > 0;
         if (hasUnparsedRevision)
@@ -198,6 +200,7 @@ internal sealed class ChangeAttempt(
             return;
         }
 
+        // A file that equals the newest revision needs no commit.
         var (newestNumber, newestFile) = GetNewestValidRevision(running);
         if (_canCommit && newestFile?.Content == file.Content)
         {
@@ -286,6 +289,8 @@ internal sealed class ChangeAttempt(
 
         DecideIfRefusedOrDryRun(inspected);
         if (Answer is not null) return false;
+
+        // If the file adds nodes, check that each of them reaches all members.
         var addsNodes = !context.Configuration.AllNodes.Contains(file.Cluster.AllNodes);
         var needsLearnerCheck = _learnerCheck is null && context.Level >= FeatureLevel.Stages && addsNodes;
         if (!needsLearnerCheck) return true;
@@ -377,8 +382,8 @@ internal sealed class ChangeAttempt(
                 + (follower.LagReason ?? "its cluster file was edited, or it could not start with that change"),
                 CanBeForced: !request.IsProcedureStep));
 
-        // --force overrides all forcible objections at once. If the operator may be using it for another objection, or
-        // for a procedure of several steps, make the loss of quorum unforcible, so that it is not accepted unknowingly.
+        // --force overrides all forcible objections at once. The operator may be using it for another objection, or for
+        // a procedure of several steps. Then the objection "quorum would be lost" must not be overridden unnoticed.
         var mayForceSomethingElse = request.IsProcedureStep || _objections.Count(each => each.CanBeForced) > 1;
         if (!mayForceSomethingElse) return;
         _objections = _objections.ConvertAll(
@@ -410,6 +415,7 @@ internal sealed class ChangeAttempt(
         }
         else
         {
+            // The preparatory commands are written before the revision itself.
             var number = Math.Max(context.Revision, history.GetHighestPossibleNumber(_historyStateRevision)) + 1;
             var preparations = _renameRules?.GetPreparatoryCommands(number)
                 .Concat(stages.GetPreparatoryCommands(file.Cluster, number));
@@ -423,6 +429,7 @@ internal sealed class ChangeAttempt(
     {
         if (done.Result.Outcome is StateOutcome.Full or StateOutcome.Held)
             Refuse(ChangeOutcome.Refused, "the replicated state has no room for it; see 'ocf state list'");
+        // If the writer cannot go on after this result, the request gets a new attempt.
         else if (!writer.TryAdvance(done)) IsInvalidated = true;
         else if (!writer.IsCommitted) WriteNextCommand(writer, effects);
         else if (writer.Revision.Number > 0) Decide(ChangeOutcome.Committed, writer.Revision.Number);

@@ -66,6 +66,7 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
             case ChangeConfiguration request:
                 Add(request, effects);
                 break;
+            // Purpose is the object that issued the command, so results for earlier attempts are ignored.
             case ComponentCommandDone done when done.Purpose == _attempt:
                 OnCommandDone(done, _attempt, effects);
                 break;

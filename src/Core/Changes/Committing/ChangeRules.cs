@@ -26,16 +26,16 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     public bool MembersLeaveFirst { get; init; }
 
     /// <summary>
-    /// The objection that the members would lose quorum. It cannot be forced when nodes are added, because a new member
-    /// catches up only in a view with quorum, so the loss would be permanent. In a cluster with quorum rules it can
-    /// always be forced, because there the previous electorate stays in force while the new member catches up.
+    /// The objection that the members would lose quorum. Normally the operator can force it, but not if the change adds
+    /// members: a new member catches up only in a view with quorum, so the loss would be permanent. A cluster with
+    /// quorum rules has no such risk, because its previous electorate stays in force while the new member catches up.
     /// </summary>
     public Objection QuorumLossObjection => new(
         $"the members would have no quorum by the new {(HasQuorumRules ? "rules or votes" : "votes")}; "
         + "first bring back the nodes that are away, or remove them",
         CanBeForced: HasQuorumRules || !AddsMembers);
 
-    /// <summary>Whether the view has electorates, which it has for quorum rules such as a witness.</summary>
+    /// <summary>Whether quorum follows stored rules, such as a witness, and not just a plain majority.</summary>
     private bool HasQuorumRules => context.Quorum is not null;
 
     private bool AddsMembers => !_current.MemberNodes.Contains(next.MemberNodes);
@@ -77,7 +77,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     }
 
     /// <summary>
-    /// The objection to removing a node that is still a member. It is the only one that the node's leaving resolves.
+    /// Creates the objection to removing a node that is still a member. No other objection goes away when it leaves.
     /// </summary>
     public static Objection CreateStillMemberObjection(string node) =>
         new($"'{node}' is a member; first run: ocf node leave {node}");
@@ -109,6 +109,9 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         CheckSize(next, packed, context.Level, _current.Resources.Count);
 
     /// <summary>Checks the size limits of a file. An offline check without a cluster uses this too.</summary>
+    /// <param name="file">The configuration in the file.</param>
+    /// <param name="packed">The text of the file, in the packed form in which it is replicated.</param>
+    /// <param name="level">The protocol level, which determines the longest text.</param>
     /// <param name="currentResourceCount">
     /// The current number of resources. A cluster that is above the limit may keep that many.
     /// </param>
@@ -131,6 +134,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     /// </param>
     public IEnumerable<Objection> CheckKeys(ParsedFile running, ParsedFile file, NodeSet nodesWithoutKey)
     {
+        // The file keeps none of the running keys, so nodes that have applied it could not talk to the others.
         if (running.KeyFiles is [var old, ..] && !running.KeyFiles.Any(file.KeyFiles.Contains))
             return
             [
@@ -160,8 +164,8 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         cluster.FindResource(resource.Id, resource.Index) is >= 0 and var index ? cluster.Resources[index] : null;
 
     /// <summary>
-    /// While nodes of an earlier release are in the cluster, objects to each group that the change deletes, stops
-    /// probing on some node, or in which it removes or redefines a resource. Those nodes would not stop the group.
+    /// Objects to changes for which a group must be stopped, while nodes of an earlier release would not stop it. Such
+    /// a change deletes the group, removes or redefines one of its resources, or ends its probing on some node.
     /// </summary>
     private IEnumerable<Objection> CheckGroupsOnOlderReleases()
     {
@@ -173,7 +177,9 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
                 var nextGroup = next.Groups[index];
                 var newlyUnprobedNodes = next.UnprobedBy(nextGroup) - _current.UnprobedBy(group);
                 var keepsProbes = !newlyUnprobedNodes.Overlaps(_current.AllNodes);
-                if (keepsProbes && group.Members.All(each => nextGroup.Has(each.Id) && KeepsDefinition(each))) continue;
+                var isUnaffected =
+                    keepsProbes && group.Members.All(each => nextGroup.Has(each.Id) && KeepsDefinition(each));
+                if (isUnaffected) continue;
             }
 
             yield return CreateUnstoppedGroupObjection(group.Id);
@@ -278,7 +284,8 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
                 : new Objection("'two-node' changes only while all nodes are members");
         }
 
-        // One node is not a majority, so it could not later prove to its absent peer that the removed node is off.
+        // A single node of a pair is not a majority. If it removed a node alone, it could not later prove to its absent
+        // peer that the removed node is off.
         var removesNodes = !next.AllNodes.Contains(_current.AllNodes);
         var areBothPresent = context.PresentNodes.Contains(_current.MemberNodes);
         return removesNodes && !areBothPresent
@@ -302,13 +309,15 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     }
 
     /// <summary>
-    /// Objects to new votes that would give a majority to uninformed nodes. Such nodes may not have learnt that quorum
-    /// rules have replaced the plain majority, so they could consider themselves quorate beside the members.
+    /// Objects to a change of votes that would give a majority to "uninformed" nodes. These nodes may not have learnt
+    /// that quorum rules have replaced the plain majority. With a majority of the new votes they would consider
+    /// themselves quorate, while the members have quorum by the rules.
     /// </summary>
     private IEnumerable<Objection> CheckUninformedMajority()
     {
-        if (context.Quorum?.UninformedNodes is { } uninformed && VoteChange.IsBetween(_current, next)
-            && new Votes(next.Nodes).IsMajority(uninformed))
+        if (context.Quorum?.UninformedNodes is not { } uninformed) yield break;
+        var changesVotes = VoteChange.IsBetween(_current, next);
+        if (changesVotes && new Votes(next.Nodes).IsMajority(uninformed))
             yield return new Objection(
                 $"{string.Join(", ", (uninformed & next.MemberNodes).Select(next.NameOf))} may not know the quorum "
                 + "rules in force, and would have a majority of the new votes; first bring back or remove one of them");
@@ -350,8 +359,8 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     }
 
     /// <summary>
-    /// Objects to changes that would block the kernel's distributed lock manager (DLM). A DLM resource that the change
-    /// deletes still counts, because it runs until it is stopped, but gets no recovery any more.
+    /// Objects to changes that would block the kernel's distributed lock manager (DLM). The DLM resource is looked up
+    /// in the current configuration: if the change deletes it, it still runs until it is stopped, without recovery.
     /// </summary>
     private IEnumerable<Objection> CheckDlm()
     {
@@ -386,8 +395,9 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     }
 
     /// <summary>
-    /// Checks a change of one node's watchdog. Below the protocol level at which nodes report the watchdog that they
-    /// have armed, a fencing node trusts its own cluster file, so the rules are stricter.
+    /// Checks a change of one node's watchdog. From protocol level <c>ArmedWatchdogs</c> on, each node reports the
+    /// watchdog that it has really armed. Below that level, a node that fences another relies on the watchdog in its
+    /// own cluster file, so the rules are stricter.
     /// </summary>
     private Objection? CheckWatchdog(NodeId node, ArmedBoot currentWatchdog, ArmedBoot nextWatchdog)
     {

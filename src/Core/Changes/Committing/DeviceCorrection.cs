@@ -21,6 +21,7 @@ internal static class DeviceCorrection
         return current with
         {
             Fencing = devices,
+            // The fencing levels refer to the device objects, so rebuild them with the corrected ones.
             Topology =
             [
                 .. current.Topology.Select(
@@ -37,13 +38,15 @@ internal static class DeviceCorrection
         var requested = file.Fencing.FirstOrDefault(each => each.Id == current.Id);
         if (requested is null || requested.IsWatchdog || current.IsWatchdog) return current;
         // Cuts is the device's fencing scope: whether it cuts a node's power, network or storage.
-        var isSameKind =
-            (current.Cuts, current.IsHeuristic, current.IsKdump) == (requested.Cuts, requested.IsHeuristic,
-                requested.IsKdump);
+        var isSameKind = current.Cuts == requested.Cuts
+            && current.IsHeuristic == requested.IsHeuristic
+            && current.IsKdump == requested.IsKdump;
+        if (!isSameKind) return current;
+
         // Parameters meant for other targets could power off the wrong machine and report the peer as fenced.
-        if (!isSameKind || current.Targets != requested.Targets
-            || !current.Resources.SequenceEqual(requested.Resources))
+        if (current.Targets != requested.Targets || !current.Resources.SequenceEqual(requested.Resources))
             return current;
+
         var hasChanged =
             current.Agent != requested.Agent || current.Timeout != requested.Timeout
                 || !current.Parameters.SequenceEqual(requested.Parameters);

@@ -5,10 +5,15 @@ using Ocf.Nodes;
 namespace Ocf.Changes;
 
 /// <summary>
-/// Asks each node of the view whether its machine can run a file, before the file is committed (paper 4.7). A member
+/// Asks each node of the view whether its machine can run a new cluster file, before the file is committed. A member
 /// that lacked a key or an address would stay on the old revision and be excluded. Safety does not depend on the
-/// answers. The file is sent in parts, and the messages call this check a "trial".
+/// answers (section 4.7 of the design paper).
 /// </summary>
+/// <remarks>
+/// The messages call this check a "trial". This node checks the file itself with <c>TryFile</c>, and sends each peer
+/// the file's first <c>TrialPart</c>. The peer asks for each further part with <c>TrialPartWanted</c>, and finally
+/// answers with a <c>TrialResult</c>. A timer sends the current parts again, in case a message was lost.
+/// </remarks>
 internal sealed class MemberPreflightCheck(ChangeContext context, ParsedFile file)
 {
     /// <summary>
@@ -103,8 +108,9 @@ internal sealed class MemberPreflightCheck(ChangeContext context, ParsedFile fil
     }
 
     /// <summary>
-    /// Returns the objection that follows from a node's result, if any. An error is not forcible, because the node
-    /// could not run the file anyway, and an operator who forces another objection must not override this one too.
+    /// Returns the objection that follows from a node's result, if any. The objection for an error cannot be forced,
+    /// because the node could not run the file anyway. Otherwise an operator who forces some other objection would
+    /// override the error too.
     /// </summary>
     private Objection? FindObjection(NodeId node)
     {

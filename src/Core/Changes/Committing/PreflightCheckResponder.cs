@@ -5,9 +5,14 @@ using Ocf.Nodes;
 namespace Ocf.Changes;
 
 /// <summary>
-/// Answers the <see cref="MemberPreflightCheck"/> of other nodes. It keeps one file per sender and has at most one
-/// check per sender in progress, so work cannot pile up on a machine that hangs.
+/// Answers the <see cref="MemberPreflightCheck"/> of other nodes, which asks whether this machine could run a cluster
+/// file that is not committed yet. The messages call such a check a trial.
 /// </summary>
+/// <remarks>
+/// The sender transmits the file in parts, and this node requests each next part. With the last part, this node has the
+/// file checked on its machine, and then sends the result. It keeps one file per sender and has at most one check per
+/// sender in progress, so work cannot pile up on a machine that hangs.
+/// </remarks>
 internal sealed class PreflightCheckResponder(ChangeContext context)
 {
     private readonly List<Trial> _checks = [];
@@ -19,7 +24,8 @@ internal sealed class PreflightCheckResponder(ChangeContext context)
         var check = _checks.Find(each => each.From == from);
         var isBeingChecked = check is { CallId: not 0, Result: null };
         if (isBeingChecked) return;
-        // A part with another view or a higher check id (Trial) begins a new check, which replaces the sender's last.
+        // A part with another view or a higher check id (part.Trial) begins a new check, which replaces the sender's
+        // previous check.
         if (check is null || check.View != part.View || check.Id < part.Trial)
         {
             _checks.RemoveAll(each => each.From == from);

@@ -11,7 +11,7 @@ namespace Ocf.Changes;
 /// </summary>
 internal sealed class RenameRules(ChangeContext context, ClusterConfiguration next)
 {
-    // For each group whose id the change removes (From), the group that inherits its operator commands.
+    // Each entry names an id that the change removes (From), and the id that inherits its operator commands (To).
     private readonly Heir[] _groupSuccessors = Regrouping.ComputeHeirs(context.Configuration, next);
 
     // The promotable resources that are renamed, each with its new id.
@@ -48,7 +48,8 @@ internal sealed class RenameRules(ChangeContext context, ClusterConfiguration ne
                 yield return new Objection(
                     $"'{ban.Name}' keeps an outdated replica of '{ban.Owner}' from its promotion, and would end with "
                     + "that id; wait until the replica has caught up", CanBeForced: true);
-        // Below this protocol level commands are not passed on, so object if any command concerns a renamed group.
+        // From the protocol level Renames on, operator commands are carried over to the new ids. Below that level they
+        // would be lost, so object if any command concerns a renamed group. Decisions is the log of those commands.
         if (context is not { Level: < FeatureLevel.Renames, Decisions: { } loggedCommands }) yield break;
         if (DecisionLog.ReadState(loggedCommands) is not { } state) yield break;
         // InheritCommands changes the state only if some command concerns the old group.
@@ -61,7 +62,8 @@ internal sealed class RenameRules(ChangeContext context, ClusterConfiguration ne
     }
 
     /// <summary>
-    /// Returns the commands to write before the revision. They do no harm if the revision is never committed.
+    /// Returns the writes to the replicated state that must precede the commit of the new configuration, whose number
+    /// is <paramref name="revision"/>. They do no harm if that configuration is never committed.
     /// </summary>
     public IEnumerable<StateCommand> GetPreparatoryCommands(ulong revision)
     {
@@ -87,6 +89,7 @@ internal sealed class RenameRules(ChangeContext context, ClusterConfiguration ne
                 DecisionLog.BuildRegroupingWrite(new(revision, Regrouping.ComputeIdHash(next), successors), part));
     }
 
+    /// <summary>Returns the attribute's entry. If there is none, the result has a null value.</summary>
     private ClusterEntry FindAttributeEntry(AttributeName name) =>
         (Attributes ?? []).FirstOrDefault(each => each.Key == name.Key);
 }

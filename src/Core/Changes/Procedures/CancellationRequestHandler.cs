@@ -17,14 +17,17 @@ internal sealed class CancellationRequestHandler(
     public void Step(in Input input, Effects effects)
     {
         if (input.Event is CancelProcedure request) OnRequest(request, effects);
-        if (input.Event is not ChangeTimer timer
-            || _pendingCancellations.Find(each => each.TimerId == timer.Id) is not { } cancellation)
-            return;
-        CompleteCancellation(
-            cancellation, CreateAnswer(
-                ChangeOutcome.Unknown, $"timed out: '{cancellation.Goal.Command}' has not ended yet"), effects);
+        if (input.Event is ChangeTimer timer) OnTimeout(timer, effects);
     }
 
+    private void OnTimeout(ChangeTimer timer, Effects effects)
+    {
+        if (_pendingCancellations.Find(each => each.TimerId == timer.Id) is not { } cancellation) return;
+        var answer = CreateAnswer(ChangeOutcome.Unknown, $"timed out: '{cancellation.Goal.Command}' has not ended yet");
+        CompleteCancellation(cancellation, answer, effects);
+    }
+
+    /// <summary>Advances every pending cancellation, and answers those whose outcome is now known.</summary>
     public void Advance(Effects effects)
     {
         if (_pendingCancellations.Count == 0) return;
@@ -64,6 +67,7 @@ internal sealed class CancellationRequestHandler(
             return CreateAnswer(ChangeOutcome.Unknown, $"another procedure has followed '{command}'; see 'ocf status'");
         if (procedure.State == ProcedureState.Done)
             return CreateAnswer(ChangeOutcome.Refused, $"'{command}' has finished");
+        // The procedure has ended without finishing, so the cancellation has succeeded.
         if (!procedure.IsOpen)
             return CreateAnswer(
                 ChangeOutcome.Committed, $"'{command}' is cancelled{GetFollowUpAdvice(cancellation.Goal)}");

@@ -10,10 +10,15 @@ namespace Ocf.Changes;
 /// steps.
 /// </summary>
 /// <remarks>
-/// A round is one attempt at the next step, or only a check that changes nothing. It derives the step from the keys of
-/// the running file: with the old key alone it introduces the new key, with both keys it drops the old one from the
-/// file, and with the new key alone it deletes the old key's file. After <c>Again</c> another round follows. After
-/// <c>Blocked</c> one follows only until the procedure's timeout, and after <c>Refused</c> none does.
+/// A round is one attempt at the next step, or only a check that changes nothing. It derives the step from the keys
+/// that the running cluster file names:
+/// 1. Only the old key: store the new key on all nodes, and commit a revision with both keys.
+/// 2. Both keys: commit a revision with only the new key.
+/// 3. Only the new key: delete the old key's file on all nodes.
+/// <para>
+/// A round returns null while it waits for replies, and is then run again. After the result <c>Again</c> another round
+/// follows. After <c>Blocked</c> one follows only until the procedure's timeout, and after <c>Refused</c> none does.
+/// </para>
 /// </remarks>
 /// <param name="isArbiterWaitOver">The wait for arbiters is over, so a forced rotation continues without them.</param>
 internal sealed class KeyRotationRound(
@@ -46,8 +51,9 @@ internal sealed class KeyRotationRound(
     {
         if (running.KeyFiles is not [var currentKey, ..])
             return EndWithReason(RoundResult.Refused, "the cluster file names no key");
+
         // Keys are identified by the paths of their files. The first file holds the current key, and a second one the
-        // previous key. Goal.NewKey is empty unless the operator has supplied a key; the round then generates one.
+        // previous key. Goal.NewKey is the key that the operator has supplied. If it is empty, the round generates one.
         var isFirstStep = currentKey == Goal.OldKey && currentKey != Goal.NewKey;
         var hasBothKeys = running.KeyFiles.Count > 1;
         var isNewKeySupplied = Goal.NewKey != "";
@@ -55,6 +61,8 @@ internal sealed class KeyRotationRound(
         if (hasBothKeys && wantsAnotherKey)
             return EndWithReason(
                 RoundResult.Refused, $"the rotation to {currentKey} is unfinished; first run it again without --key");
+
+        // Inspect the keys on all nodes.
         // Once the first revision is committed the rotation must finish, so an obstacle then only delays it.
         var resultOnObstacle = isFirstStep || IsCheck ? RoundResult.Blocked : RoundResult.Again;
         if (RunOnAllNodes(KeyAction.Inspect, file: "", effects) is not { } inspections) return null;
@@ -64,14 +72,17 @@ internal sealed class KeyRotationRound(
             return EndWithReason(shouldRepeatCheck ? RoundResult.Again : resultOnObstacle, failure);
         }
 
+        // Collect the objections. A check of a rotation that is already in progress ignores the arbiters.
         Remarks.Clear();
         Remarks.AddRange(FindAbsentNodeObjections());
         var checksRotationInProgress = IsCheck && !isFirstStep;
         if (!checksRotationInProgress) Remarks.AddRange(FindUnreachedArbiterObjections(inspections, isFirstStep));
         if (HasBlockingObjection) return resultOnObstacle;
+
         // A check goes on only to validate the first revision, which it can do only if the new key exists already.
         var canValidateFirstRevision = isFirstStep && isNewKeySupplied;
         if (IsCheck && !canValidateFirstRevision) return RoundResult.Acceptable;
+
         if (isFirstStep) return IntroduceNewKey(running, inspections, effects);
         return hasBothKeys
             ? EditAndSubmit(
@@ -92,6 +103,7 @@ internal sealed class KeyRotationRound(
     /// </summary>
     private IEnumerable<Objection> FindUnreachedArbiterObjections(KeyResult[] inspections, bool isFirstStep) =>
         GetArbiterAddresses(Cluster).Except(inspections.SelectMany(each => each.Arbiters))
+            // After the first step, --force overrides the objection only once the wait for the arbiters is over.
             .Select(arbiter => new Objection(
                 $"no node reaches the arbiter {arbiter}, which would miss the new key; start it, or afterwards run "
                 + "'ocf arbiter request', and 'admit' with --force there",

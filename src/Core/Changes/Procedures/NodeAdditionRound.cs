@@ -22,8 +22,10 @@ internal sealed class NodeAdditionRound(ProcedureDependencies dependencies, Proc
                 ? RoundResult.Acceptable
                 : EndWithReason(RoundResult.Again, $"{node.Name} is added but no member; see its log");
         }
-        // For an addition, Goal.OldKey is the key file that the new node was given.
-        if (running.KeyFiles is [var key, ..] && key != Goal.OldKey)
+
+        // Despite its name, Goal.OldKey is here the key file that the new node was given with its invitation.
+        var invitationKey = Goal.OldKey;
+        if (running.KeyFiles is [var key, ..] && key != invitationKey)
             return EndWithReason(RoundResult.Refused, $"the key has been replaced since {node.Name} was invited");
         return EditAndSubmit(id => new EditInNode(id, running.Content, node, Goal.Zone), RoundResult.Refused, effects);
     }

@@ -6,16 +6,22 @@ using Ocf.Resources;
 namespace Ocf.Changes;
 
 /// <summary>
-/// A round of the procedure that removes a node: drain the node, make it leave, and commit one revision without it. No
-/// command can start the node again once it has left. So the round first checks for anything that would block the
-/// change, cost the quorum or stop a service (scenario `a-refused-removal-stops-nothing`), and checks again after the
-/// resources have moved (scenario `a-removal-is-given-up-if-a-resource-starts-nowhere-else`).
+/// Runs one round of the procedure that removes a node from the cluster. A round is one attempt at the procedure's next
+/// step.
 /// </summary>
 /// <remarks>
-/// A round is either the preliminary check, which changes nothing, or one attempt at the next step. While the node is
-/// present, that step makes it leave; once it is absent, the step commits the revision. <c>ProcedureDriver</c> drains
-/// the node meanwhile, which moves its resources away. A method that returns a null result is still waiting. After
-/// <c>Again</c> another round follows, after <c>Blocked</c> only until the timeout, and after <c>Refused</c> none.
+/// <list type="number">
+/// <item>The first round is only a check. It looks for anything that would block the change, cost the quorum or stop a
+/// service, because no command can start the node again once it has left
+/// (scenario <c>a-refused-removal-stops-nothing</c>).</item>
+/// <item><c>ProcedureDriver</c> drains the node, which moves its resources away.</item>
+/// <item>While the node is present, a round checks the leave again, and then makes the node leave
+/// (scenario <c>a-removal-is-given-up-if-a-resource-starts-nowhere-else</c>).</item>
+/// <item>Once the node is absent, a round commits a revision of the cluster file without the node.</item>
+/// </list>
+/// A null result means that the round is still waiting. <c>Acceptable</c> means that a check has passed, and
+/// <c>Reached</c> that the node is removed. <c>Again</c> starts another round. <c>Blocked</c> does so too, but only
+/// until the procedure's timeout. <c>Refused</c> ends the procedure.
 /// </remarks>
 /// <param name="componentsForCheck">This node's components if the round is only a check; else null.</param>
 internal sealed class NodeRemovalRound(
@@ -46,7 +52,8 @@ internal sealed class NodeRemovalRound(
 
     protected override RoundResult? Run(ParsedFile running, Effects effects)
     {
-        // The configuration no longer has the node, so the revision is committed.
+        // If the configuration no longer has the node (Goal.Name), the revision is committed. The removal is complete
+        // once all members use the new nodes and votes.
         if (Cluster.FindNode(Goal.Name) is not { } node)
             return AreVotesInForce
                 ? RoundResult.Reached
@@ -55,10 +62,13 @@ internal sealed class NodeRemovalRound(
             return EndWithReason(RoundResult.Refused, $"this is {Goal.Name}; run the command on a node that stays");
         var isPresent = Context.PresentNodes.Contains(node);
         if (isPresent && !IsCheck) return MakeNodeLeave(node, effects);
+
+        // Edit the node out of the cluster file. A check only validates the edited file; any other round commits it.
         _revisionResult ??=
             EditAndSubmit(id => new EditOutNode(id, running.Content, Goal.Name), RoundResult.Blocked, effects);
-        // If the node is still present, this round is only a check, which goes on to check the leave. Blocked here
-        // means that the change has objections; the check goes on despite them if all of them can be forced.
+
+        // If the node is still present, this round is a check, which must check the leave too. Blocked means that the
+        // validation has added objections to Remarks. The check goes on if the operator could force all of them.
         var isChangeValidated = _revisionResult is RoundResult.Acceptable or RoundResult.Blocked;
         var shouldCheckLeave = isPresent && isChangeValidated && Remarks.TrueForAll(each => each.CanBeForced);
         return shouldCheckLeave ? CheckLeave(node, effects) : _revisionResult;
@@ -69,7 +79,8 @@ internal sealed class NodeRemovalRound(
     /// </summary>
     private RoundResult? CheckLeave(NodeId node, Effects effects)
     {
-        // Only the standard resource manager can make that forecast.
+        // Only the standard resource manager can forecast a leave. With another one, the operator must make the node
+        // leave first.
         if (componentsForCheck is not null && componentsForCheck.Of<IManager>() is not ResourceManager)
             return EndWithReason(RoundResult.Refused, ChangeRules.CreateStillMemberObjection(Goal.Name).Why);
         if (_forecastRequest is null)

@@ -7,18 +7,24 @@ namespace Ocf.Changes;
 
 /// <summary>
 /// Runs the steps of the single open <see cref="Procedure"/> (paper 4.7), as a series of rounds. The member that
-/// accepted the procedure drives it; while that member is away, the lowest-numbered one does. A node of an earlier
-/// release could not take over, so while one is in the cluster the procedure is kept only in memory.
+/// accepted the procedure drives it; while that member is away, the lowest-numbered one does. The procedure is stored
+/// in the replicated log, so that another member can take over. A node of an earlier release could not do that, so
+/// while such a node is in the cluster, the procedure is kept only in memory.
 /// </summary>
 /// <remarks>
-/// A procedure is a change of several steps, and a round is one attempt at its next step. An open procedure is
-/// <c>RunningFile</c>, or <c>Stalled</c> once it is overdue; a stalled one continues, but another may replace it. It
-/// ends as <c>Done</c>, as <c>Refused</c> if it has changed nothing, or as <c>Abandoned</c> if a removal is given up.
+/// A procedure adds a node, removes a node, or rotates the key. Each of its steps may commit a revision of the cluster
+/// file. A round is one attempt at the next step. A procedure is in one of these states:
+/// <list type="bullet">
+/// <item><c>Running</c>: open, and within its timeout.</item>
+/// <item><c>Stalled</c>: open, but overdue. It continues, but another procedure may replace it.</item>
+/// <item><c>Done</c>: it has reached its goal.</item>
+/// <item><c>Refused</c>: it has failed, and has changed nothing.</item>
+/// <item><c>Abandoned</c>: a removal was given up, and its node may have been drained or have left.</item>
+/// </list>
 /// <para>
-/// This folder runs the changes that take several steps. <c>ProcedureRequestHandler</c> and
-/// <c>CancellationRequestHandler</c> serve the clients, and <c>ProcedureDriver</c> runs one <c>ProcedureRound</c> after
-/// another. <c>NodeAdditionRound</c>, <c>NodeRemovalRound</c> and <c>KeyRotationRound</c> have the steps for adding a
-/// node, removing one, and rotating the key.
+/// This folder runs the procedures. <c>ProcedureRequestHandler</c> and <c>CancellationRequestHandler</c> serve the
+/// clients, and <c>ProcedureDriver</c> runs one <c>ProcedureRound</c> after another. <c>NodeAdditionRound</c>,
+/// <c>NodeRemovalRound</c> and <c>KeyRotationRound</c> have the steps of the three kinds of procedure.
 /// </para>
 /// </remarks>
 internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
@@ -111,7 +117,11 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
     private bool RunsNewestRevision => dependencies.Follower.NewestRevision == _context.Revision;
 
     /// <summary>Creates a round for the procedure's kind.</summary>
-    /// <param name="componentsForCheck">This node's components if the round is only a check; else null.</param>
+    /// <param name="componentsForCheck">
+    /// This node's components if the round only checks whether the procedure could run; null for a real round.
+    /// </param>
+    /// <param name="procedure">The procedure whose next step the round attempts.</param>
+    /// <param name="isArbiterWaitOver">Whether a forced key rotation stops waiting for the arbiters.</param>
     public ProcedureRound CreateRound(Procedure procedure, Stack? componentsForCheck, bool isArbiterWaitOver = false) =>
         procedure.Goal.Kind switch
         {
@@ -123,7 +133,7 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
         };
 
     /// <summary>
-    /// Replaces <see cref="LatestProcedure"/>, unless the view changes or another member does so first.
+    /// Replaces <see cref="LatestProcedure"/>. The write fails if the view changes, or another member writes first.
     /// </summary>
     public void Store(Procedure next, Effects effects)
     {
@@ -133,8 +143,8 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
         IsStoring = isStoredInLog;
         var conditions = new List<StateCondition> { new(Procedure.Key, _entryLogPosition) };
 
-        // An earlier round may have committed a revision of which this node has not learnt yet. So giving up is
-        // conditional on the next revision not existing, which a condition with revision zero expresses.
+        // Refusing or cancelling promises that no revision was committed, but an earlier round may have committed one
+        // that this node has not seen yet. So demand that the entry of the next revision does not exist (Revision: 0).
         var isCancellation = next is { IsCancelled: true, State: ProcedureState.Abandoned };
         if (next.State == ProcedureState.Refused || isCancellation)
             conditions.Add(new(ConfigurationChanges.KeyOf(dependencies.Follower.NewestRevision + 1), Revision: 0));
@@ -187,7 +197,8 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
         var isOverdue = now - _drivingSince.Value >= procedure.Timeout;
 
         // Wait until this node runs the newest revision, because until then the running file does not show the next
-        // step. The exception is a removed node that has rejoined: the revision waits for a round to make it leave.
+        // step. Do not wait if the node being removed has rejoined: the revision cannot be applied until that node
+        // leaves again, and only a round makes it leave.
         if (!RunsNewestRevision && !IsNodeBeingRemovedPresent)
         {
             var reason = dependencies.Follower.LagReason ?? "a member has yet to apply a change";
@@ -195,8 +206,8 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
             return;
         }
 
-        // A cancellation counts only if no revision is committed yet (CanCancel); a later one is ignored. While the
-        // running file has not been read, it may be unknown which is the case, so do nothing.
+        // A cancellation is honoured only while no revision is committed (CanCancel); otherwise the procedure goes on.
+        // If the running file has not been read yet, CanCancel may be wrongly false, so wait without running a round.
         if (procedure.IsCancelled && (CanCancel || dependencies.Follower.RunningFile is null))
         {
             // A change that an earlier round has queued may yet be committed.
@@ -211,6 +222,7 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
             var isArbiterWaitOver = (now - _currentStep.Since).Ticks > procedure.Timeout.Ticks / 5;
             _round = CreateRound(procedure, componentsForCheck: null, isArbiterWaitOver);
         }
+        // A round that has ended waits for the timer to discard it.
         if (_round.Result is not null) return;
         _round.Advance(effects);
         var isRotationStepSlow =
@@ -245,7 +257,7 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
     }
 
     /// <summary>
-    /// Whether the node being removed has rejoined since the commit. The revision then waits until it leaves again.
+    /// Whether the node being removed is in the cluster, for example because it rejoined after its removal committed.
     /// </summary>
     private bool IsNodeBeingRemovedPresent => NodeBeingRemoved is { } node && _context.PresentNodes.Contains(node);
 

@@ -24,6 +24,7 @@ internal sealed partial record ProcedureGoal(
     [Max(4096)] string OldKey = "",
     [Max(4096)] string NewKey = "")
 {
+    /// <summary>The name of the node to add or remove; empty for a key rotation.</summary>
     public string Name => Node?.Name ?? "";
 
     /// <summary>The <c>ocf</c> subcommand that requests this goal, for messages and the audit trail.</summary>
@@ -37,9 +38,13 @@ internal sealed partial record ProcedureGoal(
 
 /// <summary>
 /// An administrator's request to add or remove a node, or to replace the key. It is answered by a
-/// <see cref="ChangeDecided"/>. Once accepted, the procedure depends neither on the client nor on this node. The fields
-/// other than the goal are as in <c>ChangeConfiguration</c>.
+/// <see cref="ChangeDecided"/>. Once accepted, the procedure depends neither on the client nor on this node.
 /// </summary>
+/// <param name="Goal">What the procedure is to achieve.</param>
+/// <param name="Timeout">The time within which the request is answered.</param>
+/// <param name="IsForced">Overrides each objection that can be forced.</param>
+/// <param name="IsDryRun">The request is only validated.</param>
+/// <param name="By">The author shown in the revision history, such as <c>root@alice</c>.</param>
 [Wire(40, 44), Since(FeatureLevel.Stages)]
 internal sealed partial record RunProcedure(
     ProcedureGoal Goal, TimeSpan Timeout, bool IsForced = false, bool IsDryRun = false, [Max(255)] string By = "")
@@ -50,6 +55,7 @@ internal sealed partial record RunProcedure(
     /// <inheritdoc cref="ChangeState.Author"/>
     internal StateAuthor? Author { get; init; }
 
+    /// <summary>The command for the audit trail, with control characters blanked; null for a dry run.</summary>
     internal override string? AuditText => IsDryRun
         ? null
         : string.Concat(Goal.Command.Select(each => char.IsControl(each) ? ' ' : each)) + (IsForced ? " --force" : "");
@@ -89,7 +95,7 @@ internal enum ProcedureState
 /// </summary>
 /// <param name="Driver">The member that runs the steps while it is in the view.</param>
 /// <param name="Generation">The generation in which it began. A recovery or a restore ends the procedure.</param>
-/// <param name="Revision">The revision that the driver was running when it wrote this record.</param>
+/// <param name="Revision">The revision of the cluster file that the driver ran when it wrote this record.</param>
 /// <param name="Remarks">Why the procedure did not succeed, or what is left for the operator to do.</param>
 /// <param name="IsCancelled">
 /// The driver must give the procedure up, unless its first revision is already committed.

@@ -9,10 +9,15 @@ namespace Ocf.Changes;
 /// (scenario `two-removals-take-turns`).
 /// </summary>
 /// <remarks>
-/// A procedure is a change of several steps, such as removing a node, and only one runs at a time. A call waits for its
-/// turn, checks its procedure in a round that changes nothing, and stores it for the driver to run. The call then
-/// "follows" the procedure: it waits for the end, and answers with the result. A call that finds the same procedure
-/// running already follows that one at once.
+/// A procedure is a change of several steps, such as removing a node. The <see cref="ProcedureDriver"/> runs one at a
+/// time, in attempts called "rounds". A client's call passes through these phases:
+/// <list type="number">
+/// <item>It waits until no other procedure is running.</item>
+/// <item>It checks its procedure in a round that changes nothing.</item>
+/// <item>It stores the procedure in the replicated log, for the driver to run.</item>
+/// <item>It "follows" the procedure: it waits for the end, and answers with the result.</item>
+/// </list>
+/// A call that finds the same procedure running already goes straight to the last phase.
 /// </remarks>
 internal sealed class ProcedureRequestHandler(ChangeContext context, ProcedureDriver driver)
 {
@@ -97,9 +102,35 @@ internal sealed class ProcedureRequestHandler(ChangeContext context, ProcedureDr
         var mustWaitForTurn = isAnyRunning || driver.IsStoring;
         if (mustWaitForTurn || !context.IsQuorate) return null;
 
+        var procedure = CreateProcedure(request);
+        if (call.CheckRound is null or { IsOutdated: true } || !ReferenceEquals(call.ProcedureAtCheck, latest))
+        {
+            // A round that is given the node's components (Host.Stack) only checks the procedure, and changes nothing.
+            call.CheckRound = driver.CreateRound(procedure, request.Host.Stack);
+            call.ProcedureAtCheck = latest;
+        }
+        // A check that has ended was handled in an earlier step. It is repeated once the timer has discarded it.
+        if (call.CheckRound.Result is not null) return null;
+        call.CheckRound.Advance(effects);
+        if (call.CheckRound.Result is not { } checkResult) return null;
+
+        call.Remarks = call.CheckRound.Remarks;
+        // The result Again asks for another check later. Reached means that the goal is met, so nothing is left to do.
+        if (checkResult == RoundResult.Again) return null;
+        if (checkResult == RoundResult.Reached) return CreateAnswer(ChangeOutcome.Unchanged, objections: []);
+        // Refused promises that nothing was done. A procedure that the call followed earlier may have done something.
+        if (checkResult != RoundResult.Acceptable)
+            return CreateAnswer(call.HasEverFollowed ? ChangeOutcome.Unknown : ChangeOutcome.Refused, call.Remarks);
+        if (request.IsDryRun) return CreateAnswer(ChangeOutcome.Acceptable, call.Remarks);
+        SubmitProcedure(call, procedure, effects);
+        return null;
+    }
+
+    private Procedure CreateProcedure(RunProcedure request)
+    {
         // The procedure gets 7/8 of the timeout, so that the driver's reasons for giving up still reach the client.
         var procedureTimeout = new TimeSpan(request.Timeout.Ticks - request.Timeout.Ticks / 8);
-        var procedure = new Procedure(
+        return new Procedure(
             request.Goal,
             procedureTimeout,
             request.IsForced,
@@ -110,30 +141,17 @@ internal sealed class ProcedureRequestHandler(ChangeContext context, ProcedureDr
             context.Revision,
             ProcedureState.Running,
             Remarks: []);
-        if (call.CheckRound is null or { IsOutdated: true } || !ReferenceEquals(call.ProcedureAtCheck, latest))
-        {
-            // Passing this node's components (the stack) makes the round a check.
-            call.CheckRound = driver.CreateRound(procedure, request.Host.Stack);
-            call.ProcedureAtCheck = latest;
-        }
-        // A check that has ended was handled in an earlier step. It is repeated once the timer has discarded it.
-        if (call.CheckRound.Result is not null) return null;
-        call.CheckRound.Advance(effects);
-        if (call.CheckRound.Result is not { } checkResult) return null;
-        call.Remarks = call.CheckRound.Remarks;
-        // Again means that the check is repeated later. Reached means that there is nothing left to do.
-        if (checkResult == RoundResult.Again) return null;
-        if (checkResult == RoundResult.Reached) return CreateAnswer(ChangeOutcome.Unchanged, objections: []);
-        if (checkResult != RoundResult.Acceptable)
-            return CreateAnswer(call.HasEverFollowed ? ChangeOutcome.Unknown : ChangeOutcome.Refused, call.Remarks);
-        if (request.IsDryRun) return CreateAnswer(ChangeOutcome.Acceptable, call.Remarks);
+    }
+
+    /// <summary>Hands a procedure that has passed its check to the driver.</summary>
+    private void SubmitProcedure(Call call, Procedure procedure, Effects effects)
+    {
         driver.Store(procedure, effects);
         call.WasSubmitted = true;
-        // If no write to the log is in progress now, the procedure is kept only in memory and has begun already, so the
-        // call follows it. Otherwise the call begins to follow it when it appears in the log.
+        // Normally the driver is now writing to the log, and the call follows the procedure once it appears there. If
+        // the driver is not writing, it keeps the procedure only in memory and has begun it, so follow it at once.
         call.IsFollowing = !driver.IsStoring;
         call.Remarks = [];
-        return null;
     }
 
     private static ChangeDecided CreateFinalAnswer(Procedure ended)
@@ -182,7 +200,7 @@ internal sealed class ProcedureRequestHandler(ChangeContext context, ProcedureDr
         public ProcedureRound? CheckRound { get; set; }
 
         /// <summary>
-        /// The latest procedure when that check began. The check is repeated if another has followed.
+        /// The driver's latest procedure when the check began. The check is repeated if that procedure has changed.
         /// </summary>
         public Procedure? ProcedureAtCheck { get; set; }
 

@@ -5,9 +5,9 @@ using Ocf.Kernel;
 namespace Ocf.Changes;
 
 /// <summary>
-/// Keeps the nodes that a file adds as learners until each has completed a round trip with every member. Otherwise a
-/// node behind a firewall would raise the quorum threshold and be fenced (scenario
-/// `a-learner-behind-a-firewall-changes-nothing`).
+/// Checks, before a new cluster file is committed, that each node that it adds has completed a round trip with every
+/// member. Until then the new nodes are only learners. Otherwise a node behind a firewall would raise the quorum
+/// threshold and be fenced (scenario <c>a-learner-behind-a-firewall-changes-nothing</c>).
 /// </summary>
 internal sealed class LearnerConnectivityCheck(
     ChangeContext context, NodeStageTracker stages, ClusterConfiguration next)
@@ -25,7 +25,10 @@ internal sealed class LearnerConnectivityCheck(
 
     private NodeSet LearnersWithUnreachedMembers => _learners.Where(node => !GetUnreachedMembers(node).IsEmpty);
 
-    /// <param name="timeout">The timeout of the request. At least half of it is left for the commit.</param>
+    /// <summary>
+    /// Invites the new nodes as learners, and starts the timer. The check uses at most half of the request's
+    /// <paramref name="timeout"/>, which leaves the rest for the commit.
+    /// </summary>
     public void Begin(TimeSpan timeout, Effects effects)
     {
         foreach (var node in _learners)
@@ -33,6 +36,7 @@ internal sealed class LearnerConnectivityCheck(
         effects.After(new TimeSpan(Math.Min(timeout.Ticks / 2, MaxWait.Ticks)), new ChangeTimer(_timerId));
     }
 
+    /// <summary>Counts the written invitations, whose <c>Purpose</c> is this object, and notices the timeout.</summary>
     public void Handle(Event @event)
     {
         if (@event is ComponentCommandDone done && done.Purpose == this) _completedInvitations++;

@@ -128,10 +128,12 @@ internal sealed class LocalStageTracker(ChangeContext context, RevisionFollower 
             return;
         }
 
-        // Ignore a reported removal if the sender's revision is not ahead of this node's, because the sender may have
-        // missed a revision that added this node again. The exception is when this node's replicated state is up to
-        // date: wasAddedAgain would then have shown such a revision, so the removal holds. This node can still be
-        // ahead in that case, if it has made revisions of its own as the survivor of a two-node cluster.
+        // A reported removal may be outdated. If the sender's revision is not ahead of this node's, the sender may have
+        // missed a revision that added this node again, so the report is ignored.
+        //
+        // The removal counts nevertheless if this node's replicated state is up to date, because wasAddedAgain would
+        // then have found such a revision. For example, the survivor of a two-node cluster can be ahead of the sender
+        // only because it has made revisions of its own.
         var maySenderBeBehind = report.Revision <= context.Revision || report.Revision < follower.NewestRevision;
         var isRemovalConfirmed = isComparableRemoval && context.IsStateCurrent;
         var isOutdatedRemoval = report.Stage == NodeStage.Removed && maySenderBeBehind && !isRemovalConfirmed;

@@ -9,14 +9,19 @@ namespace Ocf.Changes;
 
 /// <summary>
 /// Tracks the life-cycle stages (learner, voter, removed) of the other nodes, as stored in the replicated state (paper
-/// 4.7). It probes learners and answers removed nodes. When a change has ended it settles the change's entries: it
-/// rewrites them to reflect whether the revision was committed.
+/// 4.7). It sends learners and removed nodes reports of their stage, and updates a node's entry once the addition or
+/// removal of that node has succeeded or failed.
 /// </summary>
 /// <remarks>
-/// A stage entry is written before the revision that adds or removes its node. <c>Awaits</c> then holds the number of
-/// that revision, and the entry is "unsettled". Settling sets <c>Awaits</c> to zero, and stores in <c>Revision</c> the
-/// revision that added or removed the node. The entry of a removed node is called its tombstone. An "outsider" is a
-/// learner or removed node: the configuration lacks it, but an entry has its address. A "stranger" has no entry either.
+/// Each added or removed node has a <see cref="StageEntry"/>. For example, revision 7 removes n3:
+/// <list type="number">
+/// <item>A member writes n3's entry with the stage Removed and <c>Awaits</c> = 7. The entry is now "unsettled".</item>
+/// <item>That member tries to commit revision 7.</item>
+/// <item>This class "settles" the entry by setting <c>Awaits</c> to zero. If revision 7 was committed, the entry stays
+/// Removed, with <c>Revision</c> = 7, and is called n3's "tombstone". Otherwise n3 becomes a voter again.</item>
+/// </list>
+/// An "outsider" is a learner or removed node: the configuration lacks it, but an entry has its address. A "stranger"
+/// has no entry either.
 /// <para>
 /// This folder follows each node from learner to voter to removed. <c>NodeStageTracker</c> tracks the other nodes, and
 /// <c>LocalStageTracker</c> tracks this one. <c>LearnerConnectivityCheck</c> tests a new node before it votes,
@@ -34,7 +39,7 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
     private RemovedNodeKey[] _removedNodeKeys = [];
     private bool _acceptsStrangers;
 
-    // By node index: the incarnation that has stored its own removal as it left; zero for none.
+    // By node index: the incarnation that reported, as it left, that it has stored its own removal; zero for none.
     private readonly ulong[] _removalStoredByIncarnation = new ulong[NodeSet.Capacity];
 
     // Whether a write that settles an entry is in progress.
@@ -74,7 +79,7 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
         UpdateReachableOutsiders(effects);
     }
 
-    /// <summary>The members with which that learner has had a round trip.</summary>
+    /// <summary>Returns the members with which the learner has exchanged messages in both directions.</summary>
     public NodeSet GetReachedMembers(NodeId learner) => FindTrackedEntry(learner)?.ReachedMembers ?? NodeSet.Empty;
 
     /// <summary>
@@ -99,7 +104,10 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
         return StateCommand.Of(EntryCodec.CreateWriteAction(entry.Key, entry), CreateClearAttributesAction(entry));
     }
 
-    /// <summary>Returns the commands to write before a revision that removes nodes.</summary>
+    /// <summary>
+    /// Returns the commands that write an unsettled entry for each node that the revision removes. There are none if
+    /// the protocol level has no stage entries.
+    /// </summary>
     public IEnumerable<StateCommand> GetPreparatoryCommands(ClusterConfiguration next, ulong revision) =>
         from node in context.Configuration.AllNodes - next.AllNodes
         where context.Level >= FeatureLevel.Stages
@@ -139,7 +147,8 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
     {
         var hasTimerFired = _hasTimerFired;
         _hasTimerFired = false;
-        if (_timerId != 0 || !context.IsStateCurrent) return;
+        var isTimerRunning = _timerId != 0;
+        if (isTimerRunning || !context.IsStateCurrent) return;
         var areAllSettled = _entries.Values.All(each => each.Entry.Awaits == 0);
         if (areAllSettled) return;
         _timerId = context.NextId();
@@ -247,7 +256,10 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
         new ReachOutsiders(
             context.NextId(), _outsiders) { AcceptsStrangers = _acceptsStrangers, Keys = _removedNodeKeys });
 
-    /// <summary>Sends a stage report to the node if it is a learner that is not configured yet.</summary>
+    /// <summary>
+    /// Sends a stage report to the node if it is a learner that is not configured yet. The learner answers with a
+    /// <c>LearnerReport</c>, which shows that messages pass in both directions.
+    /// </summary>
     private void ProbeLearner(Known tracked, Effects effects)
     {
         if (context.IsStateCurrent && tracked.Entry is { Stage: NodeStage.Learner, Node.Id: var node }
@@ -261,7 +273,7 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
     private void OnOutsiderMessage(Known tracked, Message message, Effects effects)
     {
         if (tracked.Entry.Stage == NodeStage.Removed && message is Heartbeat) SendStageReport(tracked, effects);
-        // A report with another position answers an earlier invitation of the learner, and does not count.
+        // A learner's report repeats the log position of its entry. Ignore a report about an earlier entry.
         if (message is not LearnerReport report || report.Position != tracked.Position) return;
         var isFirstAnswer = tracked.ReachedMembers is null;
         tracked.ReachedMembers = report.Members | (tracked.ReachedMembers ?? NodeSet.Empty);
@@ -315,14 +327,16 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
         if (cluster.FindNode(entry.Node.Name) is null) actions.Add(CreateClearAttributesAction(entry));
         var nextRevisionKey = ConfigurationChanges.KeyOf(Math.Max(entry.Awaits, context.Revision + 1));
         _isSettling = true;
-        // The conditions: the entry is unchanged, and the next revision does not exist.
+        // Write only if the entry is unchanged and the next revision does not exist. In a condition, Revision is the
+        // log position of the key's last write, and zero demands that the key is absent.
         var command = new StateCommand([new(entry.Key, tracked.Position), new(nextRevisionKey, Revision: 0)], actions);
         effects.Raise(context.RestrictToCurrentView(command, this));
     }
 
     /// <summary>
     /// Returns the action that clears the node's permanent attributes. <c>Renew</c> with a new value removes every
-    /// entry below the key. Transient attributes end with their boot anyway.
+    /// entry below the key, and the revision number serves as that value. Transient attributes need no clearing,
+    /// because they last only until the node reboots.
     /// </summary>
     private StateAction CreateClearAttributesAction(StageEntry entry) => new(
         StateActionKind.Renew, AttributeName.PermanentKeyOf(entry.Node.Name),

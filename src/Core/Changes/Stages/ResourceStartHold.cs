@@ -8,16 +8,19 @@ using Ocf.Resources;
 namespace Ocf.Changes;
 
 /// <summary>
-/// Holds back resource starts and promotions in two cases, both detected from the replicated state. First, a removed
-/// node that missed its removal may still run the resources. It is never fenced, because its machine may have been
-/// reused (see <c>RemovedSurvivorTests</c>). Second, a node that started with an outdated cluster file has not yet
-/// applied the revision that the stored operator commands refer to (scenario
-/// `a-restart-with-an-outdated-file-keeps-a-regrouped-ban`).
+/// Holds back resource starts and promotions in two cases:
+/// <list type="number">
+/// <item>A removed node that does not know of its removal may still run the resources. It is never fenced, because its
+/// machine may have been reused (see <c>RemovedSurvivorTests</c>).</item>
+/// <item>This node has started with an outdated cluster file, and has yet to apply the newest revision in the
+/// replicated state. Stored operator commands, such as bans, refer to that revision (scenario
+/// `a-restart-with-an-outdated-file-keeps-a-regrouped-ban`).</item>
+/// </list>
 /// </summary>
 /// <remarks>
-/// A removed node counts as "active" from a heartbeat that shows it serving, until it reports that it has stopped its
-/// resources or stays silent for two grace periods. Its "tombstone" is its entry in the replicated state, which is
-/// <c>Open</c> while the node may not know of its removal.
+/// A removed node counts as "active" once its heartbeat shows that it has quorum by its old cluster file. That ends
+/// when the node reports that it has stopped its resources, or stays silent for some time. Its "tombstone" is its entry
+/// in the replicated state, which is <c>Open</c> while the node may not know of its removal.
 /// </remarks>
 internal sealed class ResourceStartHold(ChangeContext context, RevisionFollower follower, NodeStageTracker stages)
 {
@@ -29,7 +32,7 @@ internal sealed class ResourceStartHold(ChangeContext context, RevisionFollower 
     private readonly Instant[] _activeUntil = new Instant[NodeSet.Capacity];
     private NodeSet _activeRemovedNodes;
 
-    // Until when starts are held in case a removed node is about to be heard. The default is no wait.
+    // Starts are held until this time, in case a removed node's first heartbeat is about to arrive.
     private Instant _listenForRemovedNodesUntil;
 
     // The newest revision in the replicated state when it was loaded.
@@ -38,7 +41,7 @@ internal sealed class ResourceStartHold(ChangeContext context, RevisionFollower 
     // Whether the replicated state has been up to date at some time in this incarnation.
     private bool _hasStateBeenCurrent;
 
-    // Whether the node has applied the stored revision, or has got as far with it as it can.
+    // Whether HasFinishedWithStoredRevision has been true, so that the stored revision no longer holds back starts.
     private bool _hasAppliedStoredRevision;
 
     // Whether starts are held, as last reported.
@@ -71,6 +74,7 @@ internal sealed class ResourceStartHold(ChangeContext context, RevisionFollower 
     /// <summary>Decides whether starts must be held back, and reports each change of that decision.</summary>
     public void Advance(Instant now, Effects effects)
     {
+        // A node stops being an active removed node when it is added again, or has been silent for too long.
         if (!_activeRemovedNodes.IsEmpty)
             _activeRemovedNodes =
                 (_activeRemovedNodes - context.Configuration.AllNodes).Where(node => now < _activeUntil[node.Index]);
@@ -81,14 +85,15 @@ internal sealed class ResourceStartHold(ChangeContext context, RevisionFollower 
             _timerId = context.NextId();
             effects.After(context.Configuration.Timing.Heartbeat, new ChangeTimer(_timerId));
         }
-        var isHeld = isWaitingForRemovedNodes || (_hasStateBeenCurrent && !_hasAppliedStoredRevision);
+        var isWaitingForRevision = _hasStateBeenCurrent && !_hasAppliedStoredRevision;
+        var isHeld = isWaitingForRemovedNodes || isWaitingForRevision;
         if (isHeld != _isHeld) effects.Raise(new StartsHeld(isHeld));
         _isHeld = isHeld;
     }
 
     /// <summary>
-    /// Whether the node runs the stored revision, or else has received it and has either failed to apply it or waits
-    /// for a removed node to be off.
+    /// Whether there is no point in waiting longer for the stored revision. Either this node runs it, or this node has
+    /// received it but cannot apply it now: applying has failed, or must wait until a removed node is off.
     /// </summary>
     private bool HasFinishedWithStoredRevision() =>
         context.Revision >= _storedRevision
@@ -141,7 +146,8 @@ internal sealed class ResourceStartHold(ChangeContext context, RevisionFollower 
     private void RecordActivity(Instant now, RemovedNodeActive update)
     {
         _activeRemovedNodes = update.IsActive ? _activeRemovedNodes + update.Node : _activeRemovedNodes - update.Node;
-        // Allow two grace periods (Patience), because the removed node is silent while it restarts to stand down.
+        // Patience is about two tokens. Allow twice that, because the removed node is silent while it restarts to stand
+        // down.
         _activeUntil[update.Node.Index] = now + 2 * context.Configuration.Timing.Patience;
     }
 }

@@ -8,11 +8,17 @@ using Ocf.Kernel;
 namespace Ocf.Changes;
 
 /// <summary>
-/// A node's stage (learner, voter or removed), as stored in the replicated state. The entry is written before the
-/// revision that adds or removes the node, and counts only while the node is not in the configuration. The commit of
-/// the revision is therefore the single deciding step. Afterwards the entry is "settled": rewritten to show whether
-/// that revision was committed. The entry of a removed node is called its tombstone.
+/// A node's stage (learner, voter or removed), as stored in the replicated state.
 /// </summary>
+/// <remarks>
+/// A node is added or removed in three steps:
+/// <list type="number">
+/// <item>This entry is written. It counts only while the node is not in the configuration.</item>
+/// <item>The revision that adds or removes the node is committed. That commit alone decides the outcome.</item>
+/// <item>The entry is "settled": rewritten to show whether the revision was committed.</item>
+/// </list>
+/// The entry of a removed node is called its tombstone.
+/// </remarks>
 /// <param name="Awaits">
 /// The revision that is to add or remove the node; zero once <see cref="NodeStageTracker"/> has settled the entry.
 /// </param>

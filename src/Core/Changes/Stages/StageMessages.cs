@@ -5,9 +5,9 @@ using Ocf.Kernel;
 namespace Ocf.Changes;
 
 /// <summary>
-/// A member reports the receiver's stage: learner, voter or removed. The stage comes from the receiver's
-/// <c>StageEntry</c> in the replicated state. Of two reports, the one with the higher revision is newer, and then the
-/// one with the higher position.
+/// Sent by a member to tell a node which stage of its life cycle it is in: learner, voter or removed. The member reads
+/// the stage from that node's <c>StageEntry</c> in the replicated state. To find the newer of two reports, compare
+/// <c>Revision</c> first, and then <c>Position</c>.
 /// </summary>
 /// <param name="Name">The name of the node that the report is about.</param>
 /// <param name="Cluster">The sender's cluster id; zero if it knows none.</param>
@@ -31,8 +31,9 @@ internal sealed partial record StageReport(
 }
 
 /// <summary>
-/// A learner's answer to a <c>StageReport</c>: the members with which it has had a round trip. The position is copied
-/// from the report, so that answers to an earlier invitation can be told apart.
+/// A learner's answer to a <c>StageReport</c>. It lists the members with which the learner has exchanged messages in
+/// both directions. <c>Position</c> is copied from the report, so that an answer from an earlier attempt to add the
+/// learner can be recognised.
 /// </summary>
 [Wire(40, 41), Since(FeatureLevel.Stages)]
 internal sealed partial record LearnerReport(ulong Position, NodeSet Members) : Message
@@ -53,13 +54,15 @@ internal sealed partial record StageWanted([Since(FeatureLevel.Tombstones)] bool
 internal sealed partial record StageStored : Message;
 
 /// <summary>
-/// Reports that the sender receives messages from a removed node that may be running resources. It is repeated while
-/// that lasts.
+/// Tells other members whether a removed node may still be running resources (<c>IsActive</c>). The sender knows that
+/// from the removed node's messages, and repeats this report as long as such messages arrive.
 /// </summary>
 [Wire(40, 45), Since(FeatureLevel.Tombstones)]
 internal sealed partial record RemovedNodeActive(NodeId Node, bool IsActive) : Message;
 
-/// <summary>The answer to a report of a removal: a later revision has added the sender again.</summary>
+/// <summary>
+/// A node's answer to a <c>StageReport</c> which says that it is removed: a later revision has added it again.
+/// </summary>
 [Wire(40, 46), Since(FeatureLevel.Strangers)]
 internal sealed partial record AddedAgain(ulong Revision) : Message;
 
@@ -79,7 +82,8 @@ internal sealed partial record GetNodeNumber([Max(NodeSet.Capacity)] int AtLeast
 internal sealed partial record NodeNumberTold(NodeId Number, [Max(2000)] string Refusal) : ClientAnswer;
 
 /// <summary>
-/// An administrator confirms that a removed machine is wiped. It is answered by a <see cref="ChangeDecided"/>.
+/// An administrator confirms that the machine of a removed node has been wiped, which clears the node's "tombstone":
+/// the entry that records its removal. A <see cref="ChangeDecided"/> answers the request.
 /// </summary>
 [Wire(40, 49), Since(FeatureLevel.Tombstones)]
 internal sealed partial record ClearTombstone([Max(255)] string Node, bool IsDryRun = false) : ClientRequest

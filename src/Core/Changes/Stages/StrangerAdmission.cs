@@ -7,17 +7,21 @@ using Ocf.Nodes;
 namespace Ocf.Changes;
 
 /// <summary>
-/// Lets a node without quorum fetch a revision from a "stranger": a node that was added while it was away, and so is
-/// not in its configuration (scenario `a-node-that-missed-the-return-of-another-joins-it`). Having the cluster key is
-/// not enough to be trusted, because a removed node has the key too, and may have made revisions of its own. So a node
-/// whose removal is recorded in the replicated state (its "tombstone") must show that it was added again.
+/// Lets a node without quorum fetch a revision from a "stranger": a node that was added while this node was away, and
+/// so is not in this node's configuration (scenario <c>a-node-that-missed-the-return-of-another-joins-it</c>).
 /// </summary>
+/// <remarks>
+/// Having the cluster key is not enough to be trusted, because a removed node has the key too, and may have made
+/// revisions of its own. The replicated state has a stage entry for each node that is a learner or was removed. The
+/// entry of a removed node is its "tombstone", and a stranger with a tombstone must show that it was added again.
+/// </remarks>
 internal sealed class StrangerAdmission(ChangeContext context, NodeStageTracker stages, RemovalGuard removalGuard)
 {
+    // The id of the timer that delays the acceptance of strangers. Zero while they should not be accepted.
     private long _timerId;
 
     /// <summary>
-    /// The unconfigured nodes that may send this node a revision, and prove that a removed node is off.
+    /// The strangers that this node trusts to send it a revision, and to prove that a removed node is off.
     /// </summary>
     public NodeSet TrustedNodes { get; private set; }
 
@@ -43,12 +47,15 @@ internal sealed class StrangerAdmission(ChangeContext context, NodeStageTracker 
     /// </summary>
     public void OnQuorumDecided(Effects effects)
     {
-        if (ShouldAcceptStrangers && _timerId == 0)
+        if (ShouldAcceptStrangers)
         {
+            var hasStartedTimer = _timerId != 0;
+            if (hasStartedTimer) return;
             _timerId = context.NextId();
             effects.After(context.Configuration.Timing.Patience, new ChangeTimer(_timerId));
+            return;
         }
-        if (ShouldAcceptStrangers) return;
+
         _timerId = 0;
         TrustedNodes = NodeSet.Empty;
         stages.AcceptStrangers(accepts: false, effects);
@@ -58,6 +65,7 @@ internal sealed class StrangerAdmission(ChangeContext context, NodeStageTracker 
     {
         TrustedNodes += node;
         effects.Raise(new StrangerTrusted(node));
+        // All of this node's previous peers may be gone, so ask the stranger for proofs that the removed nodes are off.
         removalGuard.RequestProofs(node, effects);
     }
 

@@ -6,9 +6,9 @@ using Ocf.Kernel;
 namespace Ocf.Changes;
 
 /// <summary>
-/// Maintains the entries of removed nodes (tombstones), and assigns numbers to new nodes. A removed node that does not
-/// know of its removal could be mistaken for a new node with its number, so the number is not reused until the removed
-/// node has stood down.
+/// Maintains the entries of removed nodes (tombstones) in the replicated state, and assigns numbers to new nodes. A
+/// removed node that does not know of its removal could be mistaken for a new node with its number. So the number is
+/// not reused until the removed node has stood down.
 /// </summary>
 /// <remarks>
 /// A tombstone is <c>Open</c> while the node may not know of its removal, <c>Acknowledged</c> once the node has stored
@@ -44,11 +44,15 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
     private bool _isWriting;
 
     /// <summary>
-    /// Whether the running cluster file is needed, to tell whether a removed node has one of the keys in use.
+    /// Whether this class needs the cluster file that is in force. The file lists the keys in use, and so tells whether
+    /// a removed node still has one of them.
     /// </summary>
     public bool NeedsFile => UnwipedEntries.Any();
 
-    /// <summary>A notice for each removed node that may have a key in use. An empty key file means unknown.</summary>
+    /// <summary>
+    /// A notice for each removed node that may have a key in use. If its tombstone names no key file, the node's key is
+    /// unknown, and so may be in use.
+    /// </summary>
     public IEnumerable<Finding> Notices =>
         from entry in UnwipedEntries
         where follower.RunningFile is { } running && (entry.KeyFile == "" || running.KeyFiles.Contains(entry.KeyFile))
@@ -56,8 +60,8 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
         select (isNameInUseAgain ? SameNameMachineHasKeyFinding : RemovedNodeHasKeyFinding).About(entry.Node.Name);
 
     /// <summary>
-    /// Whether a rotation must not delete the old key yet, because this node still has to store it in a tombstone. A
-    /// key that this machine could not read holds nothing up.
+    /// Whether a rotation must not delete the old key yet, because this node still has to store it in a tombstone. The
+    /// rotation does not wait for a key that this machine could not read.
     /// </summary>
     public bool MustKeepOldKey => UnwipedEntries.Any(entry => LacksRetiredKey(entry) && !IsUnreadable(entry.KeyFile));
 
@@ -65,7 +69,10 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
         ? []
         : stages.Tombstones.Select(each => each.Entry).Where(entry => entry.Tombstone != TombstoneState.Wiped);
 
-    /// <summary>Objects to each new node whose number a removed node of another name may still use.</summary>
+    /// <summary>
+    /// Returns an objection to each new node that would get the number of a removed node with another name, while that
+    /// removed node may not know of its removal.
+    /// </summary>
     public static IEnumerable<Objection> FindObjections(NodeStageTracker stages, ClusterConfiguration next) =>
         from entry in stages.Tombstones.Select(each => each.Entry)
         where entry is { Stage: NodeStage.Removed, Tombstone: TombstoneState.Open }
@@ -80,6 +87,7 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
         switch (input.Event)
         {
             case OutsiderHeard { Message: StageWanted { IsStopping: false } } heard:
+                // A removed node that has stood down reports that it runs nothing any more.
                 _nodesToAcknowledge += heard.Node;
                 break;
             case RetiredKeyRead read when read.Id == _pendingKeyRead?.Id:
@@ -97,6 +105,7 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
                     : CreateAnswer(ChangeOutcome.Unknown, "the cluster has changed meanwhile; run the command again"));
                 break;
             case ComponentCommandDone done when done.Purpose == this:
+                // The write that Advance started has ended.
                 _isWriting = false;
                 break;
         }
@@ -117,29 +126,41 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
         if (_isWriting || !context.IsStateCurrent || context.Level < FeatureLevel.Tombstones) return;
         var stoodDownNodes = _nodesToAcknowledge;
         _nodesToAcknowledge = NodeSet.Empty;
-        // Drop cached keys whose file is in use, because a later key may have the same file name.
+        // Forget a cached key if its file name is in use again, because the file now holds a later key.
         foreach (var file in follower.RunningFile?.KeyFiles ?? []) _retiredKeys.Remove(file);
         foreach (var (entry, position) in stages.Tombstones)
         {
-            // An entry is settled once its removal is known to be committed, and then awaits no revision. An unsettled
-            // one may get only its retired key, because a rotation may follow a removal before the entry is settled.
-            var isSettledAndUnwiped =
-                entry is { Stage: NodeStage.Removed, Awaits: 0, Tombstone: not TombstoneState.Wiped };
-            if (!isSettledAndUnwiped && !LacksRetiredKey(entry)) continue;
-            // A node that runs nothing needs no further messages, so its tombstone no longer keeps the retired key.
-            var updated = isSettledAndUnwiped && stoodDownNodes.Contains(entry.Node.Id)
-                ? entry with { Tombstone = TombstoneState.Acknowledged, RetiredKey = default }
-                : entry;
-            if (LacksRetiredKey(updated))
-                updated = updated with { RetiredKey = GetOrStartReadingRetiredKey(entry.KeyFile, effects) };
-            // The tombstone of a node that an earlier release removed names no key file, so assume the current one.
-            if (entry.KeyFile == "" && follower.RunningFile?.KeyFiles is [var currentKeyFile, ..])
-                updated = updated with { KeyFile = currentKeyFile };
-            if (updated == entry) continue;
+            var updated = ComputeUpdatedEntry(entry, stoodDownNodes, effects);
+            if (updated is null || updated == entry) continue;
             _isWriting = true;
             effects.Raise(context.RestrictToCurrentView(CreateReplaceCommand([(updated, position)]), this));
             return;
         }
+    }
+
+    /// <summary>
+    /// Returns the entry with all changes that are due, if any. Returns null if the entry must be left alone.
+    /// </summary>
+    private StageEntry? ComputeUpdatedEntry(StageEntry entry, NodeSet stoodDownNodes, Effects effects)
+    {
+        // An entry is settled once its removal is known to be committed. Until then, Awaits holds the revision that the
+        // removal waits for. An unsettled entry is updated only if it lacks its retired key, because a key rotation may
+        // follow the removal before the entry is settled.
+        var isSettledAndUnwiped =
+            entry is { Stage: NodeStage.Removed, Awaits: 0, Tombstone: not TombstoneState.Wiped };
+        if (!isSettledAndUnwiped && !LacksRetiredKey(entry)) return null;
+
+        // A node that runs nothing needs no further messages, so its tombstone no longer keeps the retired key.
+        var updated = isSettledAndUnwiped && stoodDownNodes.Contains(entry.Node.Id)
+            ? entry with { Tombstone = TombstoneState.Acknowledged, RetiredKey = default }
+            : entry;
+        if (LacksRetiredKey(updated))
+            updated = updated with { RetiredKey = GetOrStartReadingRetiredKey(entry.KeyFile, effects) };
+
+        // The tombstone of a node that an earlier release removed names no key file, so assume the current one.
+        if (entry.KeyFile == "" && follower.RunningFile?.KeyFiles is [var currentKeyFile, ..])
+            updated = updated with { KeyFile = currentKeyFile };
+        return updated;
     }
 
     /// <summary>Whether the removed node's key has been replaced, and its open tombstone has no copy yet.</summary>
@@ -164,7 +185,9 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
         return default;
     }
 
-    /// <summary>Returns a command that rewrites the entries, provided that each is still at its position.</summary>
+    /// <summary>
+    /// Returns a command that rewrites the entries. It fails if an entry has changed since the given log position.
+    /// </summary>
     private static StateCommand CreateReplaceCommand((StageEntry Entry, ulong Position)[] entries) => new(
         [.. entries.Select(each => new StateCondition(each.Entry.Key, each.Position))],
         [.. entries.Select(each => EntryCodec.CreateWriteAction(each.Entry.Key, each.Entry))]);

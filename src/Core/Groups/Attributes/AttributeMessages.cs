@@ -107,9 +107,10 @@ internal sealed record AttributesCurrent(StateCurrent State) : Event;
 internal sealed record ScoresOverdue(IReadOnlyList<string> Resources) : Event;
 
 /// <summary>
-/// The timer for the end of a change's delay. A timer that was set for an earlier change may end the delay early.
+/// The timer that ends the <see cref="SetAttribute.Delay"/> of the attribute with this key. It names no particular
+/// change, so a timer that was set for an earlier change of the attribute may end a later change's delay early.
 /// </summary>
 internal sealed record DelayOver(string Key) : Alarm;
 
-/// <summary>The timer that ends a client's wait for the commit.</summary>
+/// <summary>The timer that ends a client's wait for the commit of its <see cref="SetAttribute"/>.</summary>
 internal sealed record AnswerDue(ClientCall Call) : Alarm;

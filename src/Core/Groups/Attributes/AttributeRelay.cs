@@ -13,10 +13,17 @@ namespace Ocf.Groups;
 /// <see cref="RemoteAttributes"/> is the counterpart on a remote node.
 /// </summary>
 /// <remarks>
-/// A previous coordinator may get a command into the log long after the remote node has issued newer ones. To reject
-/// such a stale command, the replicated state has a marker entry for each remote node, which identifies that node's
-/// last applied command. Every relayed command rewrites the marker, on the condition that the marker still has the
-/// revision that the submitting coordinator knew. A stale command fails this condition.
+/// A previous coordinator may get a command into the log long after the remote node has issued newer ones. A "marker"
+/// rejects such a stale command. It is an entry of the replicated state, one for each remote node, that identifies that
+/// node's last applied command.
+/// <list type="number">
+/// <item>The remote node subscribes. The coordinator sends it all entries, and from then on each change.</item>
+/// <item>The remote node sends a numbered command. The coordinator submits it together with a write of the marker, on
+/// the condition that the marker still has the revision that the coordinator knows.</item>
+/// <item>If another command has rewritten the marker meanwhile, the condition fails. The current coordinator then
+/// submits the command again with the new revision, but a previous coordinator does not.</item>
+/// <item>The coordinator sends the result to the remote node.</item>
+/// </list>
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class AttributeRelay(NodeId self, ClusterConfiguration configuration) : IComponent
@@ -162,6 +169,7 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
 
     private void OnEntriesChanged(ClusterEntriesChanged changed, Effects effects)
     {
+        // Only a node that has caught up, and that coordinates the subscribers' view, can have subscribers.
         Invariant.That(
             _subscribers.IsEmpty || _hasCaughtUpSinceStart && _coordinatedView?.Remotes.Contains(_subscribers) == true);
         _hasCaughtUpSinceStart |= changed.IsCurrent;

@@ -32,12 +32,13 @@ namespace Ocf.Groups;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NodeAttributes(NodeId self, ClusterConfiguration configuration) : IAttributes, IDescribed, IReported
 {
-    // The name of the attribute that holds the number of routers that this node reaches.
+    // The name of the attribute that holds the number of routers that answer this node's pings.
     private const string RoutersAttribute = "routers";
 
     internal static readonly Gauge KnownGauge = new("attributes", "known");
 
-    // After a short outage some nodes may consider the router dead, and need three seconds to count it again.
+    // How long the report of a changed router count is held back. After a short outage of a router, some nodes may
+    // consider it dead and need three seconds to count it again. Resources should not move because of that difference.
     private static readonly TimeSpan RoutersQuietPeriod = TimeSpan.FromSeconds(4);
 
     private readonly string _selfName = configuration.NameOf(self);
@@ -111,6 +112,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
 
     public string? Find(AttributeName name) => _committed.TryGetValue(name.Key, out var entry) ? entry.Value : null;
 
+    /// <summary>All committed attributes, as an event that carries the whole list instead of single changes.</summary>
     public AttributesChanged All => new(
         [
             .. from entry in _committed.Values
@@ -246,11 +248,13 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     }
 
     /// <summary>
-    /// Reports the promotion scores that are still uncommitted. They are reported only if the log has a leader in this
-    /// view, because otherwise they will not be committed and nobody should wait for them.
+    /// Reports the resources whose promotion score (the attribute that ranks this node for promotion) has an overdue
+    /// change. The list is empty while the replicated log has no leader in this view, because the changes will then not
+    /// be committed, and nobody should wait for them.
     /// </summary>
     private void ReportOverdueScores(Effects effects)
     {
+        // A copy becomes current only through a leader, so a current copy in this view proves that there is one.
         var hasLogLeader = _lastCurrentView == _view?.Id;
         string[] resources =
         [
@@ -335,15 +339,16 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         if (!request.Name.IsValid || request.Delay < TimeSpan.Zero || request.Delay > SetAttribute.MaxDelay)
             return false;
         // The state of an arbitrated ticket cannot be set by a client.
-        var isArbitratedTicket =
-            request.Name == AttributeName.Ticket(request.Name.Owner)
-                && configuration.FindArbitratedTicket(request.Name.Owner) is { };
+        var isTicket = request.Name == AttributeName.Ticket(request.Name.Owner);
+        var isArbitratedTicket = isTicket && configuration.FindArbitratedTicket(request.Name.Owner) is { };
         return !isArbitratedTicket;
     }
 
     private void OnSetAttribute(SetAttribute request, Effects effects)
     {
         var isOwn = request.Name.Owner == _selfName;
+
+        // Answer at once if the request is refused, or needs no write.
         StateOutcome? immediateOutcome = null;
         if (!IsValid(request)) immediateOutcome = StateOutcome.Invalid;
         else if (_pendingChanges.IsFull) immediateOutcome = StateOutcome.Busy;
@@ -376,6 +381,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         change.IsDelayed = false;
         if (_mayHaveQuorum)
         {
+            // The client waits for the commit, but for at most two tokens.
             change.WaitingCalls.Add(request.Call);
             effects.After(configuration.Timing.Token * 2, new AnswerDue(request.Call));
         }
@@ -483,28 +489,46 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         return _debouncer.TryHold(now, name, QuietPeriodOf(name), effects);
     }
 
-    private void OnEntriesChanged(Instant now, ClusterEntriesChanged changed, Effects effects)
+    /// <summary>
+    /// Applies changed entries of the replicated state to this node's copy. Returns the attribute values that must be
+    /// reported now, which excludes those that are held back for debouncing.
+    /// </summary>
+    private List<AttributeValue> ApplyEntries(Instant now, ClusterEntriesChanged changed, Effects effects)
     {
-        Invariant.That(changed.IsWhole || _hasLoadedEntries);
-        if (changed.IsWhole) _committed.Clear();
-        var values = new List<AttributeValue>();
-        if (changed.IsWhole) _committedBootId = null;
+        if (changed.IsWhole)
+        {
+            _committed.Clear();
+            _committedBootId = null;
+        }
+
+        var valuesToReport = new List<AttributeValue>();
         for (var i = 0; i < changed.Entries.Count; i++)
         {
             var entry = changed.Entries[i];
             if (entry.Key == _bootKey) _committedBootId = entry.Value;
+            // A marker is an entry that names the incarnation of a remote node that issued its last command.
             if (AttributeRelay.ParseMarker(entry) is var (remote, incarnation))
                 _registeredIncarnations[remote] = incarnation;
+
+            // The rest applies only to entries that are attributes.
             if (AttributeName.Of(entry.Key) is not { } name) continue;
             Invariant.That(entry.Value is not null || !changed.IsWhole);
             if (entry.Value is null) _committed.Remove(entry.Key);
             else _committed[entry.Key] = entry;
             var isHeld = !changed.IsWhole && TryHold(now, name, effects);
-            if (!isHeld) values.Add(AttributeValue.FromEntry(name, entry));
+            if (!isHeld) valuesToReport.Add(AttributeValue.FromEntry(name, entry));
             // Submit delayed changes of this attribute now, so that what several nodes detect at once is reported
             // together.
             foreach (var delayed in _pendingChanges.ReleaseDelayed(name)) Submit(delayed, effects);
         }
+
+        return valuesToReport;
+    }
+
+    private void OnEntriesChanged(Instant now, ClusterEntriesChanged changed, Effects effects)
+    {
+        Invariant.That(changed.IsWhole || _hasLoadedEntries);
+        var values = ApplyEntries(now, changed, effects);
 
         // After the first load, register this boot if the state has another one. A remote node always registers it,
         // because the coordinator waits for that.
@@ -515,6 +539,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         if (values.Count > 0 || changed.IsWhole)
             effects.Raise(
                 new AttributesChanged(values, changed.IsWhole, changed.IsCurrent) { Generation = _generation });
+
+        // These entries may have registered the last remote node for which the coordinator was waiting.
         if (_reportAwaitingRemotes is { } current && current.View == _view?.Id && FindUnregisteredRemotes().IsEmpty)
             ReportCurrent(current, effects);
         // Correct the disk attribute if it differs from the measurement. An earlier incarnation may have set it for a

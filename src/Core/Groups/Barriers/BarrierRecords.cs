@@ -14,8 +14,12 @@ public readonly partial record struct BarrierRules(BarrierParties Parties, int C
 /// <param name="Created">The revision of the replicated state that created the barrier.</param>
 /// <param name="Generation">The number of the current round of waiting, from one. A barrier is reusable.</param>
 /// <param name="Rules">The rules that the first party specified.</param>
-/// <param name="Count">How many parties to wait for: the count in the rules, less any lost parties given up on.</param>
-/// <param name="Nodes">The nodes to wait for: the nodes in the rules, less any lost nodes given up on.</param>
+/// <param name="Count">
+/// How many parties to wait for: the count in the rules, minus the lost parties that the barrier no longer waits for.
+/// </param>
+/// <param name="Nodes">
+/// The nodes to wait for: the nodes in the rules, minus the lost nodes that the barrier no longer waits for.
+/// </param>
 /// <param name="Begun">The revision at which the first party entered this round; zero before that.</param>
 /// <param name="Condemned">
 /// The nodes that are being fenced because their parties did not arrive in time. No party is released before they are

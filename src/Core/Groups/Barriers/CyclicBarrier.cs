@@ -8,17 +8,17 @@ namespace Ocf.Groups;
 /// sessions of all its parties, so that no party enters later and waits alone.
 /// </summary>
 /// <remarks>
-/// A party is a client that has joined the barrier; <c>Members</c> lists them, and <c>Head</c> is the barrier's own
-/// state. The barrier is used in rounds, called generations:
+/// A party is a client that has joined the barrier. <c>Members</c> lists the parties (not the nodes of a view), and
+/// <c>Head</c> is the barrier's own state. The barrier is used in rounds, called generations:
 /// <list type="number">
 /// <item>The first party to enter begins the generation. <c>Head.Begun</c> is that revision, or zero before it.</item>
-/// <item>The parties wait until the generation is complete by its rule: a count of parties, one party on each listed
-/// node, or all parties that had joined when it began. Nodes that it still waits for are stragglers.</item>
+/// <item>The parties wait until the generation is complete. The barrier's rule requires a <c>Count</c> of parties, one
+/// party on each of its <c>Nodes</c>, or all parties that had <c>Joined</c> when the generation began.</item>
 /// <item>All are released together, and may enter again.</item>
 /// </list>
-/// A party whose timeout expires withdraws, breaks the barrier, or has the stragglers fenced. A party that has them
-/// fenced is the "accuser", and the stragglers are "condemned" until they are known off. A party's id is the revision
-/// at which it joined, and its <c>Arrival</c> is null unless it is waiting.
+/// A node that the generation still waits for is a <i>straggler</i>. When a party's timeout expires, the party
+/// withdraws, breaks the barrier, or has the stragglers fenced. In the last case the party is the <i>accuser</i>, and
+/// the stragglers are <i>condemned</i> until they are known off.
 /// </remarks>
 internal sealed class CyclicBarrier(StateEditor state, string key)
     : SessionStateMachine<BarrierHead, PartyEntry>(state, key)
@@ -59,6 +59,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key)
         }
     }
 
+    /// <summary>Handles a party's request to enter. Its <c>Arrival</c> is set for as long as it waits.</summary>
     protected override void OnRequest(Party worker, Payload data)
     {
         Invariant.That(worker.IsOpen && worker.Call.Node == State.Caller.Node);
@@ -126,8 +127,8 @@ internal sealed class CyclicBarrier(StateEditor state, string key)
         if (!hasDied || lost.IsEmpty) return;
         if (Head.Rules.OnLoss == PartyLoss.Break) BreakBarrier(BarrierOutcome.PartyLost, lost);
         if (Head.Rules.OnLoss != PartyLoss.Shrink) return;
-        // Shrink by the lost parties, unless surplus parties can replace them. With a count of 3, losing one of three
-        // parties leaves a count of 2, but losing one of four leaves it at 3.
+        // Lower the required count by the lost parties, but not below the number of parties that remain. If the count
+        // is 3, losing one of three parties lowers it to 2, whereas losing one of four leaves it at 3.
         var countWithoutLostParties = Head.Count - goneParties.Count;
         var shrunkCount = Math.Min(Head.Count, Math.Max(countWithoutLostParties, Members.Count));
         var nodesWithoutParties = lost - NodesOf(Members);
@@ -164,6 +165,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key)
         while (WaitingParties.Any())
         {
             if (!WaitingParties.Any(IsInCurrentGeneration)) BeginGeneration();
+            // The waiting parties that this generation would release.
             Party[] parties = Head.Rules.Parties switch
             {
                 BarrierParties.Count => [.. WaitingParties.Take(Head.Count)],
@@ -185,6 +187,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key)
     private static NodeSet NodesOf(IEnumerable<Party> parties) =>
         parties.Aggregate(NodeSet.Empty, (nodes, party) => nodes + party.Call.Node);
 
+    /// <summary>Compares two revisions: a party's id is the revision at which it joined.</summary>
     private bool HasJoinedBeforeGeneration(Party party) => party.Id <= Head.Begun;
 
     /// <summary>Whether a generation is in progress, and the party belongs to it.</summary>
@@ -195,7 +198,9 @@ internal sealed class CyclicBarrier(StateEditor state, string key)
         _ => true,
     };
 
-    /// <summary>Begins a generation. A barrier that has shrunk grows by the parties that have joined since.</summary>
+    /// <summary>
+    /// Begins a generation. If lost parties have shrunk the barrier, new parties let it grow back towards its rules.
+    /// </summary>
     private void BeginGeneration() => Head = Head with
     {
         Begun = State.Revision,

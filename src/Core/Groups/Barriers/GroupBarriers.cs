@@ -13,8 +13,8 @@ namespace Ocf.Groups;
 /// to stop waiting. Stragglers are the nodes whose parties have not entered in time. A barrier waits for one of three
 /// things: a count of parties, one party on each named node, or all parties that have joined.
 /// <para>
-/// This folder implements barriers. <c>GroupBarriers</c> is the component that clients talk to, and
-/// <c>CyclicBarrier</c> runs inside the replicated state. The remaining types are their requests and stored records.
+/// A party is a session in the replicated state. This component turns a join into a <c>SessionRequest</c> that opens
+/// the session, and each entry into a further request of that session.
 /// </para>
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -22,6 +22,7 @@ public sealed class GroupBarriers(ClusterConfiguration configuration) : ICompone
 {
     internal const string KeyPrefix = "barriers/";
 
+    /// <summary>The code that the replicated state runs for the keys of barriers.</summary>
     public static StateProcedure Procedure { get; } =
         new SessionProcedure<BarrierHead, PartyEntry>(
             KeyPrefix, (state, key) => new CyclicBarrier(state, key), IsValidCall);
@@ -63,7 +64,8 @@ public sealed class GroupBarriers(ClusterConfiguration configuration) : ICompone
 
     private void OnWithdrawFromBarrier(WithdrawFromBarrier withdraw, Effects effects)
     {
-        // This answer only confirms receipt. The outcome is the last answer to the call by which the party entered.
+        // This answer only confirms receipt. The party learns the outcome from the answer to its pending EnterBarrier
+        // call, whose number is in Entry.
         effects.Answer(withdraw.Call, new WithdrawalTaken());
         var enterCall = withdraw.Call with { Number = withdraw.Entry };
         effects.Raise(new SessionWithdrawal(enterCall, KeyPrefix));
@@ -88,6 +90,7 @@ public sealed class GroupBarriers(ClusterConfiguration configuration) : ICompone
         JoinBarrier { Parties: not BarrierParties.Count, Count: not 0 }
             or JoinBarrier { Parties: not BarrierParties.Nodes, Nodes: not [] } =>
             "a barrier waits for a number of parties, for nodes or for all that have joined; name only one of these",
+        // A barrier of all joined parties has no fixed places, so it cannot wait for a lost party's replacement.
         JoinBarrier { Parties: BarrierParties.Joined, OnLoss: PartyLoss.Wait } =>
             "no client can take the place of a lost one among all that have joined; break or shrink instead",
         JoinBarrier join when join.Nodes.FirstOrDefault(name => configuration.FindNode(name) is null) is { } name =>

@@ -13,22 +13,22 @@ namespace Ocf.Groups;
 /// <remarks>
 /// Three kinds of nodes cannot read that state, and get revisions by direct messages:
 /// <list type="bullet">
-/// <item>A node that was away during a change. If the votes have changed, the members exclude it from their view, and
-/// if the token has changed, it may not even make contact. So nodes whose configurations differ ask each other.</item>
-/// <item>A node with an empty disk. It does not yet know its cluster's protocol level, and so cannot ask; the members
-/// offer it the revision. Its own cluster file may also hold a revision that no other node has (scenario
-/// <c>a-pair-meets-again-after-a-change-and-a-new-disk</c>).</item>
+/// <item>A node that was away during a change. If the change concerned the quorum votes, the members exclude the node
+/// from their view. So two nodes whose configurations differ ask each other for newer revisions.</item>
+/// <item>A node with an empty disk. It cannot ask, because it does not yet know its cluster's protocol level. So the
+/// members offer it the revision unasked. Its own cluster file may also hold a revision that no other node has
+/// (scenario <c>a-pair-meets-again-after-a-change-and-a-new-disk</c>).</item>
 /// <item>A remote node, which has no copy of the state. It asks in every view. The members also send it each new
 /// revision unasked, because it could not detect a change of keys.</item>
 /// </list>
-/// The running revision is the one that this node has applied (<c>configuration.Agreed</c>); the newest one may be
-/// ahead of it. A revision's text is empty if this node's cluster file was edited by hand since that revision. A
-/// revision is "settled" once a majority has formed a view under its votes.
-/// <para>
-/// This folder stores and distributes the revisions of the configuration. <c>RevisionEntries</c> lays them out in the
-/// replicated state, and <c>RevisionWriter</c> makes the commands that add one. <c>ConfigurationChanges</c> finds each
-/// committed revision, and <c>RevisionFetcher</c> fetches a long one from a peer.
-/// </para>
+/// A node asks with <c>ChangeWanted</c>. The answer is <c>ChangeGiven</c>, or a series of <c>RevisionPart</c> for a
+/// long revision. In these names a "change" is a revision. On a node, a revision passes through three stages:
+/// <list type="number">
+/// <item>Newest: this component has adopted the revision, and has raised <c>ConfigurationAgreed</c>.</item>
+/// <item>Running: the node has applied the revision, which is then <c>configuration.Agreed</c>.</item>
+/// <item>Settled: a majority has formed a view under the revision's quorum votes.</item>
+/// </list>
+/// A revision's text is empty if this node's cluster file was edited by hand since that revision.
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ConfigurationChanges(ClusterConfiguration configuration, bool isRemote = false)
@@ -61,7 +61,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     // The nodes whose protocol level is too low to ask for a revision, and that get one with the next offer.
     private NodeSet _nodesAwaitingOffer;
 
-    // The nodes outside the configuration from which this node accepts revisions.
+    // The nodes that this node's configuration lacks, but from which it accepts revisions (see OnStrangerTrusted).
     private NodeSet _trustedOutsiders;
 
     // The earliest time at which revisions may be offered again.
@@ -89,8 +89,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     // Whether this node's hand-edited file is to be replaced by the committed revision of the same number.
     private bool _discardsManualEdit;
 
-    // Set while this node's cluster file may be left over from another history (see TrackLeftoverFile). It holds the
-    // start event, the time of the start, and the peers to which the file's revision may be sent.
+    // Set while this node's cluster file may be left over from an abandoned history of the cluster (see
+    // TrackLeftoverFile). It holds the start event, the time of the start, and the peers that may be sent the revision.
     private (Started Start, Instant At, NodeSet Trusted)? _leftoverFile;
 
     // Set on a remote node of a recovered cluster, whose revision may be from the abandoned history.
@@ -148,7 +148,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         TrackLeftoverFile(input);
 
         // A node with an empty disk does not know the protocol level until a peer's heartbeat has brought it. Until
-        // then it drops the revisions that it receives. The peers send them again.
+        // then it drops the revisions that it receives, and the peers send them again later.
         _hasReceivedDifferingHeartbeat |= input.Event is PeerDiffers;
         var carriesRevision = input.Event is ChangeGiven or RevisionPart;
         var awaitsLevel = _level < FeatureLevel.ConfigurationChanges && !_hasReceivedDifferingHeartbeat && !isRemote;
@@ -174,7 +174,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
                 ContinueRestoring(_restoreWriter, done, effects);
                 break;
             // An empty Release means that the configuration differs, and not the software release. Revisions are
-            // exchanged if this node's protocol level has them, or if the peer speaks a newer level than it now uses.
+            // exchanged if this node's protocol level supports that, or if the peer supports a newer level than the
+            // one in force there (LowLevel is positive).
             case PeerDiffers { Release: "" } differs
                 when Math.Max(_level, differs.OwnLevel) >= FeatureLevel.ConfigurationChanges || differs.LowLevel > 0:
                 OnPeerDiffers(input.Now, differs, effects);
@@ -185,6 +186,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
             case StrangerTrusted stranger:
                 OnStrangerTrusted(stranger, effects);
                 break;
+            // A trusted node outside the configuration: unwrap its message, and handle it like that of any peer.
             case OutsiderHeard { Message: ChangeGiven or RevisionPart or ChangeSettled } heard
                 when _trustedOutsiders.Contains(heard.Node):
                 Step(new Input(input.Now, heard.Node, heard.Message), effects);
@@ -207,7 +209,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
                 // Outdated or irrelevant: the conditions above do not hold.
                 break;
             case ClusterIdentified:
-                // Handled before the switch.
+                // Handled by TrackLeftoverFile above.
                 break;
             default:
                 Invariant.UnknownEvent(input.Event);
@@ -233,6 +235,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         _trustedOutsiders = NodeSet.Empty;
     }
 
+    /// <summary>Accepts revisions from a node that this node's configuration lacks, and asks it for them.</summary>
     private void OnStrangerTrusted(StrangerTrusted stranger, Effects effects)
     {
         _trustedOutsiders += stranger.Node;
@@ -272,13 +275,16 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     /// </summary>
     private void OnPeerDiffers(Instant now, PeerDiffers differs, Effects effects)
     {
-        // Give up a hand-edited file if it keeps a peer out of the cluster, unless the edit changed the votes.
-        // VotesBeforeEdit is the hash of the votes before the edit, and zero if the file was not edited.
+        // Give up a hand-edited file if it keeps a peer out of the cluster. A file with edited quorum votes is kept,
+        // because editing the votes is how an operator regains quorum. VotesBeforeEdit is the hash of the votes before
+        // the edit, and zero if the file was not edited.
         var isEditedWithSameVotes = _newest.VotesBeforeEdit == VoteChange.HashOf(configuration);
         _discardsManualEdit |= differs.IsKeptOut && isEditedWithSameVotes;
         RequestRevisions(differs.Node, effects);
+
         // LowLevel is the protocol level in force at a peer that also speaks a newer one, and zero for any other peer.
-        if (differs.LowLevel is > 0 and < FeatureLevel.ConfigurationChanges) OfferRevisions(now, differs.Node, effects);
+        var isPeerUnableToAsk = differs.LowLevel is > 0 and < FeatureLevel.ConfigurationChanges;
+        if (isPeerUnableToAsk) OfferRevisions(now, differs.Node, effects);
     }
 
     private void OnChangeWanted(NodeId from, ChangeWanted wanted, Effects effects)
@@ -304,13 +310,15 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     }
 
     /// <summary>
-    /// Tracks which peers may be sent this node's revision. In two cases that revision may be from an abandoned
-    /// history. If its number is higher, it would replace the configuration of the live history (scenario
-    /// <c>a-wiped-node-brings-no-configuration-of-its-former-history</c>).
-    /// <para>
-    /// A node whose store was wiped keeps its cluster file. Until it has identified its cluster, it sends that
-    /// revision only to trusted peers. A remote node records no history, so after a recovery it sends no revisions.
-    /// </para>
+    /// Tracks which peers may be sent this node's revision. That revision may come from an abandoned history of the
+    /// cluster. If its number is higher, it would then replace the configuration of the live history (scenario
+    /// <c>a-wiped-node-brings-no-configuration-of-its-former-history</c>). There are two cases:
+    /// <list type="bullet">
+    /// <item>A node whose store was wiped keeps its cluster file. Until the node has identified its cluster, it sends
+    /// the revision only to trusted peers.</item>
+    /// <item>A remote node records no history. So once the cluster has been recovered, which gives its generation
+    /// ancestors, the remote node sends no revisions at all.</item>
+    /// </list>
     /// </summary>
     private void TrackLeftoverFile(in Input input)
     {
@@ -338,7 +346,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
 
     private void OnEntriesChanged(ClusterEntriesChanged changed, Effects effects)
     {
-        if (changed.IsWhole) _entries.Clear();
+        if (changed.IsWhole) _entries.Clear(); // The event lists all entries, and not only the changed ones.
         var hasRevisionEntryChanged = false;
         for (var i = 0; i < changed.Entries.Count; i++) hasRevisionEntryChanged |= _entries.Apply(changed.Entries[i]);
         // Adopt revisions only once the copy of the state is current. While this node replays the log, it would
@@ -367,9 +375,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     /// <param name="text">The text of the revision, or only its first part.</param>
     private bool CheckSupersedesNewest(NodeId from, ulong number, string text, Effects effects)
     {
-        // Once a hand-edited file has kept out a peer, the committed revision of the same number replaces the file.
-        // Otherwise two nodes with the edited file would fence that peer. A file with edited votes is never replaced,
-        // because editing the votes is how an operator regains quorum.
+        // This node is giving up its hand-edited file (see OnPeerDiffers), so the committed revision of the same number
+        // replaces the file. Otherwise two nodes with the edited file would fence the peer that the edit keeps out.
         if (_discardsManualEdit && number == _newest.Number) return true;
         if (number != _newest.Number || _newest.Text == "") return number > _newest.Number;
         // Compare only as many characters as fit into one entry, because the text may be just the first part.
@@ -435,6 +442,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         var number = configuration.Agreed.Number;
         _viewAwaitingSettlement = null;
         if (isRemote || number <= _lastRecordedSettled || view.Votes != VoteChange.HashOf(configuration)) return;
+
+        // Use the view's own quorum decision if it has one, and otherwise count the configured votes.
         var hasMajority = ViewQuorum.ForView(view, configuration) is { } quorum
             ? quorum.Ruling.Outcome == QuorumOutcome.Won
             : new Votes(configuration.Nodes).IsMajority(view.Nodes);

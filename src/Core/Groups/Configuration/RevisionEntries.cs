@@ -17,7 +17,8 @@ internal sealed class RevisionEntries
     private const int MaxRevisions = 20;
 
     /// <summary>
-    /// This limit leaves room for the next revision within the history's reserve in <see cref="StateSpaceTracker"/>.
+    /// The most bytes that the kept revisions may take. The replicated state sets space aside for them (see
+    /// <see cref="StateSpaceTracker"/>), and this limit leaves enough of that space free to write the next revision.
     /// </summary>
     private const int MaxHistoryBytes = 1400 << 10;
 
@@ -25,15 +26,16 @@ internal sealed class RevisionEntries
     private const string PartCountPrefix = "parts ";
 
     /// <summary>
-    /// Released clients read any key that they do not know as revision 0. The leading dot makes the keys of parts sort
-    /// before the real revision 0, which therefore comes last and prevails.
+    /// The prefix of the keys of parts. Clients of earlier releases know no parts, and mistake any such key for
+    /// revision 0. The leading dot sorts these keys before the key of the real revision 0, so those clients read the
+    /// real one last, and it overwrites the mistaken ones.
     /// </summary>
     private const string PartPrefix = ConfigurationChanges.Prefix + ".parts/";
 
     // By key: the entry's value, and the state revision that last wrote it.
     private readonly SortedDictionary<string, (string Value, ulong Changed)> _entries = new(StringComparer.Ordinal);
 
-    /// <summary>The revisions that are kept, oldest first.</summary>
+    /// <summary>The numbers of the revisions that are kept, oldest first. The keys of parts are skipped.</summary>
     public IEnumerable<ulong> Numbers =>
         from key in _entries.Keys
         let number = ConfigurationChanges.NumberOf(key)
@@ -91,6 +93,7 @@ internal sealed class RevisionEntries
         if (!head.StartsWith(PartCountPrefix, StringComparison.Ordinal)) return new(number, head);
         var countText = head.AsSpan(PartCountPrefix.Length);
         var hasCount = int.TryParse(countText, NumberStyles.None, CultureInfo.InvariantCulture, out var partCount);
+        // A malformed count is returned as the text itself.
         if (!hasCount || partCount > MaxParts) return new(number, head);
         return new(number, string.Concat(Enumerable.Range(0, partCount).Select(i => ValueOf(PartKeyOf(number, i)))));
     }
@@ -98,17 +101,19 @@ internal sealed class RevisionEntries
     /// <summary>
     /// Returns the highest revision number that any node may have, given the current state revision.
     /// <para>
-    /// Suppose n1 of a two-node cluster has taken over without n2. Meanwhile n2 may have made changes alone, and would
-    /// return with a higher number that undoes n1's next change. So each takeover since the last change skips a range
-    /// of numbers. The takeovers can be counted, because each one makes the state revision jump by a fixed amount.
+    /// Suppose n1 of a two-node cluster has taken over without n2. Meanwhile n2 may have committed revisions alone. If
+    /// n2 returned with a higher number than n1's next revision, n2's file would win and undo n1's change. So n1 skips
+    /// a range of revision numbers for each takeover since its last change.
     /// </para>
     /// </summary>
     public ulong GetHighestPossibleNumber(ulong stateRevision)
     {
-        // Without a change, count all takeovers. Revision 0 is written only just before the first change, so the time
-        // of its write would hide them.
+        // Find the state revision from which to count takeovers. If the configuration was never changed, count from
+        // the beginning: revision 0 is written only just before the first change, later than those takeovers.
         var lastChangeStateRevision =
             NewestNumber == 0 ? 0 : Math.Min(stateRevision, _entries[ConfigurationChanges.KeyOf(NewestNumber)].Changed);
+
+        // Each takeover skips a fixed number of epochs, and so makes the state revision jump by a fixed amount.
         var stateRevisionsPerTakeover = EpochGaps.Takeover * EpochGaps.RevisionsPerEpoch;
         var numbersPerTakeover = EpochGaps.Takeover / EpochGaps.EpochsPerFileRevision;
         var takeovers = (stateRevision - lastChangeStateRevision) / stateRevisionsPerTakeover;

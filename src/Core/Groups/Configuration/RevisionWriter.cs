@@ -8,6 +8,8 @@ namespace Ocf.Groups;
 /// long revision is written in parts, one per command. The last command commits the revision, on the condition that no
 /// part has been overwritten. So if two nodes write the same number, at most one succeeds, and with its own text.
 /// </summary>
+/// <param name="revision">The number and the text of the revision to write.</param>
+/// <param name="author">Who is recorded as the author of the final command, if anyone.</param>
 /// <param name="history">The history that the revision follows.</param>
 /// <param name="preparations">Commands that must have succeeded before the revision is written.</param>
 internal sealed class RevisionWriter(
@@ -52,13 +54,14 @@ internal sealed class RevisionWriter(
         var write = _writes.Peek();
         var removals = IsAtFinalWrite ? _expiredKeys.Select(key => new StateAction(StateActionKind.Remove, key)) : [];
         var command = new StateCommand([.. _conditions], [write, .. removals], Author: IsAtFinalWrite ? author : null);
-        // The last argument asks for the written entry to be returned, which TryAdvance reads from done.Seen.
+        // The last argument asks for the written entry to be returned with the result, where TryAdvance reads it.
         return new ComponentCommand(command, purpose, write.Key);
     }
 
     /// <summary>
-    /// Moves on to the next command if the last one took effect. A write is judged by the stored entry, because the
-    /// command's result is unknown after this node has loaded a snapshot, and is meaningless in another view.
+    /// Moves on to the next command if the last one took effect. A write is judged by the stored entry, and not by the
+    /// command's outcome alone. That outcome is unknown if this node has loaded a snapshot meanwhile, and is
+    /// meaningless if the view has changed.
     /// </summary>
     /// <returns>False if the command has not been carried out.</returns>
     public bool TryAdvance(ComponentCommandDone done)
@@ -68,9 +71,14 @@ internal sealed class RevisionWriter(
         if (_preparations.TryDequeue(out _)) return done.Result.Outcome == StateOutcome.Done;
         var write = _writes.Peek();
         if (done.Result.Outcome is not (StateOutcome.Done or StateOutcome.Unknown)) return false;
+
+        // Seen holds the entries that were read back after the command.
         if (done.Seen.FirstOrDefault(each => each.Key == write.Key) is not { } entry) return false;
-        // The write is this writer's if the entry was last changed by this command, or holds the whole text. The entry
-        // of a revision in parts holds only their count, which another writer could have written too.
+
+        // An entry's Changed is the revision of the replicated state (not of the configuration) that last wrote it.
+        // The write succeeded if that is this command's revision, or if the entry holds this writer's whole text.
+        // Comparing values does not work for a text in parts: the final entry then holds only the number of parts,
+        // which another writer could have written too.
         var isOwnWrite = entry.Changed == done.Result.Revision || entry.Value == revision.Text;
         if (!isOwnWrite) return false;
         _writes.Dequeue();

@@ -113,12 +113,16 @@ internal sealed class GroupClients
     {
         Invariant.That(Deliveries.IsAllDelivered); // No client may receive an item of the old view after the new view.
         Invariant.That(view.Nodes.Contains(nodesFromSameView) && view.Id.Packed > _packedViewId);
+
+        // Remove the members on lost nodes. Report the end of the old view to their groups, and then the new view.
         var lostMembers = _table.RemoveMembersOutside(nodesFromSameView);
         foreach (var (group, _) in lostMembers) ReportViewEnd(group, effects);
         _packedViewId = view.Id.Packed;
         _currentView = view;
         _viewEndNotice = null;
         foreach (var subscription in _subscriptions.All) subscription.ReportView(view, effects);
+
+        // Close what remains of the old view, and start the announcements if partitions have merged.
         _outgoing.EndView(effects);
         _mergeAnnouncements.BeginView(view.Nodes, nodesFromSameView);
         AbandonMessagesOfLostSenders(nodesFromSameView, effects);
@@ -126,6 +130,8 @@ internal sealed class GroupClients
             _memberChanges.ReportGone(
                 group, [.. gone.Select(id => new MemberGone(id, GoneReason.NodeGone))], _packedViewId, effects);
         if (_mergeAnnouncements.TryFinishMerge()) CompleteMerge(effects);
+
+        // Have every group's quorum decided anew, at the very start (position 0) of the new view's total order.
         Quorum.RequestAllDecisions(_packedViewId, position: 0, effects);
         ResumeInterruptedJoins(view, nodesFromSameView, effects);
     }
@@ -228,15 +234,19 @@ internal sealed class GroupClients
         switch (item.Kind)
         {
             case GroupItemKind.Said or GroupItemKind.Replied:
+                // A message to the whole group, or a reply to one client.
                 OnMessage(item);
                 break;
             case GroupItemKind.Unfinished:
+                // After a merge, a node announces a long message that one of its clients is still sending.
                 _longMessages.OnUnfinishedAnnounced(item);
                 break;
             case GroupItemKind.Joined or GroupItemKind.Admitted or GroupItemKind.Present:
+                // A client joins directly, joins after being admitted, or is announced as a member after a merge.
                 _memberChanges.OnJoined(item, _currentView, effects);
                 break;
             case GroupItemKind.Changed:
+                // A member has changed the text with which it describes itself to the group.
                 var updatedMember =
                     _table.UpdateMember(item.Group, item.From, member => member with { Text = item.Content });
                 if (updatedMember is null) break;
@@ -247,6 +257,7 @@ internal sealed class GroupClients
                 _memberChanges.OnAdmissionDecided(item, effects);
                 break;
             case GroupItemKind.StateWanted:
+                // This and the next two kinds transfer the group's application state to a client that needs it.
                 _stateTransfers.OnStateRequested(item, effects);
                 break;
             case GroupItemKind.StateGiven:
@@ -264,6 +275,7 @@ internal sealed class GroupClients
 
     private void OnMessage(GroupItem item)
     {
+        // About is the number of the message that a reply answers, and zero in any other message.
         Invariant.That((item.Kind == GroupItemKind.Replied) == (item.About > 0));
         // A part of a long message is withheld if this node lacks an earlier part.
         var belongsToLongMessage = item.IsPart || item.IsRest;

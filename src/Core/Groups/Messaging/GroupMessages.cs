@@ -6,6 +6,17 @@ using Ocf.Nodes;
 
 namespace Ocf.Groups;
 
+// The messages with which the members of a view put the items of process groups into one total order.
+//
+// Within a view, a member asks the sequencer for a turn (OrderConfirmed), gets one (TurnGiven), and sends its items
+// (ItemsOrdered). OrderStable announces how far all members have received them.
+//
+// After a view change, the previous view's order must end at the same item on all members that come from that view:
+// 1. The coordinator asks how far each member has got (EndsWanted), and each member answers (OrderEnds).
+// 2. The coordinator announces the position at which the previous order ends (EndsPlanned).
+// 3. A member that lacks items requests them (ItemsWanted), and receives them (ItemsAgain).
+// 4. Each member reports that it has all items (OrderEnded), and the new view's order starts (OrderBegins).
+
 /// <summary>
 /// A member tells the sequencer how many items of the view's total order it has received, and whether it has items to
 /// send. An item is a message or a change in a process group. Members send their items in turns, and the sequencer is
@@ -81,8 +92,8 @@ public sealed partial record ItemsOrdered(
 }
 
 /// <summary>
-/// A member's report to the coordinator of a new view: how much of the previous view's order it has received. This is
-/// the first step of the flush protocol between two views (<see cref="FlushProtocol"/>).
+/// A member's report to the coordinator of a new view: how much of the previous view's order it has received. The
+/// flush protocol between two views (<see cref="FlushProtocol"/>) plans from these reports.
 /// </summary>
 /// <param name="Last">
 /// The id of the last total order that the member took part in; default in a new incarnation.

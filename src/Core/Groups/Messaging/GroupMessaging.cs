@@ -10,18 +10,24 @@ namespace Ocf.Groups;
 /// partition, with or without quorum, and writes nothing to disk.
 /// </summary>
 /// <remarks>
-/// An item is one element of the total order: a message, or a change in a group. Within a view the nodes order their
-/// items by taking turns (<see cref="TurnProtocol"/>). When a new view is installed, <c>FlushProtocol</c> first gives
-/// all nodes the same items of the previous order. They deliver those items, and then the new order begins.
+/// An item is one element of the total order: a message, or a change in a group. Each view has its own order:
+/// <list type="number">
+/// <item>Within a view, the nodes order their items by taking turns (<see cref="TurnProtocol"/>). Each node buffers the
+/// items in an <c>ItemStream</c>, and delivers them to its clients through <c>GroupClients</c>.</item>
+/// <item>When a new view is installed, a flush begins (<c>FlushProtocol</c>). The coordinator asks (<c>EndsWanted</c>)
+/// how much of the previous order each node has received, and each node reports that (<c>OrderEnds</c>).</item>
+/// <item>The coordinator announces which items each node must have (<c>EndsPlanned</c>). A node requests the items that
+/// it lacks (<c>ItemsWanted</c>), receives them (<c>ItemsAgain</c>), and confirms (<c>OrderEnded</c>).</item>
+/// <item>When all have confirmed, the coordinator sends <c>OrderBegins</c>. Each node delivers the remaining items of
+/// the previous order, and starts the new order.</item>
+/// </list>
 /// <para>
-/// The total order is also causal and FIFO, so weaker guarantees need no separate mechanism. A "safe" message is not
-/// delivered before all nodes have it. A position in the order is "stable" once all nodes have received it.
+/// The total order is also causal and FIFO, so weaker guarantees need no separate mechanism. A position in the order is
+/// "stable" once all nodes have received it. A message that is marked as safe is delivered only when it is stable.
 /// </para>
 /// <para>
-/// This folder implements process groups on a total order of messages. <c>Sequencer</c> and <c>TurnProtocol</c> make
-/// the order within a view, <c>ItemStream</c> buffers it, and <c>FlushProtocol</c> flushes it between views.
-/// <c>GroupTable</c> derives the members of each group from that order. <c>GroupClients</c> connects the local clients,
-/// each through a <c>GroupSubscription</c>.
+/// This folder implements process groups on that order. <c>Sequencer</c> grants the turns, <c>GroupTable</c> derives
+/// the members of each group from the order, and a <c>GroupSubscription</c> connects one local client.
 /// </para>
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -196,7 +202,8 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     {
         Invariant.That(_isSendScheduled);
         _isSendScheduled = false;
-        // The quorum decisions that the last step asked for have arrived by now.
+        // If a delivery changed a group in an earlier step, it asked for a new decision on the group's quorum. That
+        // decision arrives before this timer fires, so delivery can resume.
         _clients.Quorum.IsDecisionPending = false;
         _clients.Deliveries.ReleaseAnswers(effects);
         _turns?.Send(effects);
@@ -259,7 +266,8 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
                 flush.OnItemsResent(resent, effects);
                 break;
             case OrderEnded ended when ended.View == viewId:
-                if (flush.RecordFlushed(input.From)) effects.Send(flush.View.Nodes, new OrderBegins(viewId));
+                var haveAllFlushed = flush.RecordFlushed(input.From);
+                if (haveAllFlushed) effects.Send(flush.View.Nodes, new OrderBegins(viewId));
                 break;
             case OrderBegins begins when begins.View == viewId:
             // Another member's first batch can overtake the coordinator's OrderBegins.

@@ -13,9 +13,9 @@ internal static class GroupRequestValidator
     /// <summary>Returns the request with its node names resolved into its rules; null if it is invalid.</summary>
     public static JoinGroup? ResolveJoin(JoinGroup join, ClusterConfiguration configuration)
     {
-        // A client may give voters and quorum sets in the rules (Rules.Voters and Rules.Own), by node names
-        // (join.Voters and join.Sets, as in "a,b;a,c"), or both ways. They are merged here. A quorum set is a set of
-        // nodes that has quorum when each of these nodes has a member of the group.
+        // A quorum set is a set of nodes that has quorum when each of its nodes has a member of the group. A client may
+        // give voters and quorum sets in its rules (Rules.Voters and Rules.Own), or as text with node names
+        // (join.Voters, and join.Sets as in "a,b;a,c"). Both forms are merged here.
         if (ParseNodeNames(join.Voters, configuration) is not { } voters) return null;
         var sets = new List<NodeSet>(join.Rules.Own?.Sets ?? []);
         foreach (var names in join.Sets.Split(';', StringSplitOptions.RemoveEmptyEntries))
@@ -23,6 +23,7 @@ internal static class GroupRequestValidator
             if (ParseNodeNames(names, configuration) is not { } set) return null;
             sets.Add(set);
         }
+
         // Sets must be listed if the rule uses them, and only then.
         var usesSets = join.Rules.Quorum == GroupQuorumRule.Sets;
         var hasSets = sets.Count > 0;
@@ -30,17 +31,18 @@ internal static class GroupRequestValidator
         if (!sets.All(set => configuration.MemberNodes.Contains(set))) return null;
         // Any two sets must overlap, so that only one partition can have quorum.
         if (!sets.All(set => sets.All(set.Overlaps))) return null;
+
         // Sort the sets, so that clients that list the same sets in another order get equal rules.
         var quorumSets = sets.Count == 0 ? null : new QuorumSets([.. sets.Distinct().OrderBy(set => set.Bits)]);
         var rules = join.Rules with { Voters = join.Rules.Voters | voters, Own = quorumSets };
+
         // If the rules need a quorum but name no quorum rule, use the cluster's quorum. IsPrimaryOnly means that every
         // message needs quorum.
         var refersToQuorum = rules.NeedsCluster || rules.IsPrimaryOnly;
         if (rules.Quorum == GroupQuorumRule.None && refersToQuorum)
             rules = rules with { Quorum = GroupQuorumRule.Cluster };
-        return join.Group != "" && configuration.MemberNodes.Contains(rules.Voters)
-            ? join with { Rules = rules }
-            : null;
+        var isValid = join.Group != "" && configuration.MemberNodes.Contains(rules.Voters);
+        return isValid ? join with { Rules = rules } : null;
     }
 
     /// <summary>Whether a client may request this kind of action, and its fields suit that kind.</summary>

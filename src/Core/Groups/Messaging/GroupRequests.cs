@@ -29,6 +29,7 @@ public sealed partial record JoinGroup(
     [Max(JoinGroup.MaxNames)] string Sets = "",
     bool WantsViews = false) : ClientRequest
 {
+    /// <summary>The maximum length of <see cref="Voters"/> and of <see cref="Sets"/>.</summary>
     public const int MaxNames = NodeSet.Capacity * 256;
 
     /// <summary>
@@ -115,7 +116,9 @@ public sealed partial record GroupViewBegins(ulong View, [Max(NodeSet.Capacity, 
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record GroupAsked(MemberJoined Program) : ClientAnswer;
 
-/// <summary>Whether the members here may act for the group. Sent when a client joins, and when it changes.</summary>
+/// <summary>
+/// Reports whether the group has quorum on this node. Sent when a client joins, and whenever that changes.
+/// </summary>
 [Wire(11, 26), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record GroupQuorumTold(bool IsQuorate) : ClientAnswer;
@@ -189,7 +192,8 @@ public sealed partial record Outsider([Max(255)] string Node, ProgramProcess Pro
 public sealed partial record MessageAbandoned(ProgramCall From) : ClientAnswer;
 
 /// <summary>
-/// A client sends messages to a group. The request is answered once this node has them in the total order.
+/// A client sends messages to a group. The request is answered once this node knows their position in the total order,
+/// the order in which all members receive the group's messages.
 /// </summary>
 /// <param name="Member">
 /// The call number of the client's open <see cref="JoinGroup"/> request; zero if it has neither joined nor listens.
@@ -224,7 +228,7 @@ public sealed partial record SayInGroup(
 {
     public const int MaxMessages = 512;
 
-    /// <summary>The most bytes of all parts of a message.</summary>
+    /// <summary>The maximum size of a message in bytes (16 MiB), summed over its parts.</summary>
     public const int MaxLength = 16 << 20;
 
     /// <summary>

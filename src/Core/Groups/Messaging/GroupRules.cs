@@ -7,12 +7,14 @@ namespace Ocf.Groups;
 /// that specifies different rules cannot join, and a client that specifies none accepts the group's rules.
 /// </summary>
 /// <param name="IsClosed">Only members may send.</param>
-/// <param name="AsksMembers">A client joins only when a member lets it in.</param>
+/// <param name="AsksMembers">Joining needs approval: a client joins only when a member admits it.</param>
 /// <param name="Quorum">The rule that decides when the members in one partition may act for the group.</param>
 /// <param name="Voters">The nodes whose votes count for that rule. Empty means all nodes of the cluster.</param>
 /// <param name="NeedsCluster">The partition must have the cluster's quorum too.</param>
-/// <param name="Own">The sets for the rule <see cref="GroupQuorumRule.Sets"/>; absent with any other rule.</param>
-/// <param name="IsPrimaryOnly">Every message needs quorum, so the members in other partitions receive none.</param>
+/// <param name="Own">The custom quorum sets for <see cref="GroupQuorumRule.Sets"/>; null with any other rule.</param>
+/// <param name="IsPrimaryOnly">
+/// Messages are delivered only in the "primary" partition, which is the one that has the group's quorum.
+/// </param>
 [Wire]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct GroupRules(
@@ -20,9 +22,10 @@ public readonly partial record struct GroupRules(
     bool NeedsCluster = false, QuorumSets? Own = null, bool IsPrimaryOnly = false);
 
 /// <summary>
-/// A user-defined quorum rule. Any two sets share a node, so no two partitions can each contain a set.
+/// A user-defined quorum rule, as a list of node sets. Any two sets must share a node, so that two partitions can never
+/// both contain a complete set.
 /// </summary>
-/// <param name="Sets">The members may act when each node of one of these sets has a member.</param>
+/// <param name="Sets">A partition has quorum if, for some set, every node of that set hosts a group member.</param>
 [Wire]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record QuorumSets([Max(QuorumSets.MaxSets)] IReadOnlyList<NodeSet> Sets)
@@ -40,15 +43,15 @@ public enum GroupQuorumRule
     /// <summary>When the partition has the cluster's quorum.</summary>
     Cluster,
 
-    /// <summary>When the nodes that have members have more than half of the votes.</summary>
+    /// <summary>When the nodes that host group members together have more than half of the votes.</summary>
     Majority,
 
     /// <summary>
-    /// When the nodes that have members are a majority of those that last had quorum (dynamic voting).
+    /// When the nodes that host group members are a majority of the nodes that last had quorum (dynamic voting).
     /// </summary>
     LastView,
 
-    /// <summary>When the nodes that have members include one of the <see cref="QuorumSets"/>.</summary>
+    /// <summary>When the nodes that host group members include all nodes of one <see cref="QuorumSets"/> set.</summary>
     Sets,
 }
 

@@ -8,10 +8,13 @@ namespace Ocf.Groups;
 /// new members wait for its end.
 /// </summary>
 /// <remarks>
-/// A long message is sent in parts, over several requests. <c>IsPart</c> means that more of the message follows, and
-/// <c>IsRest</c> that an earlier part has come. The rule <c>IsPrimaryOnly</c> makes every message of a group need
-/// quorum. A subscription is a client's connection to a group, and <c>HasMemberList</c> means that its join is
-/// complete.
+/// A client's connection to a group is called a subscription. A client sends a long message in parts, over several
+/// requests, and its subscription tracks the unfinished message:
+/// <list type="number">
+/// <item><see cref="Send"/> queues each part, and starts a timer.</item>
+/// <item><see cref="OnLongMessageTimer"/> abandons the message if the client stops sending.</item>
+/// <item>After a part is refused or the message is abandoned, its further parts are refused too.</item>
+/// </list>
 /// </remarks>
 internal sealed class GroupSenders(
     GroupTable table, SubscriptionList subscriptions, OutgoingItemQueue outgoing, GroupQuorumTracker quorum)
@@ -29,9 +32,11 @@ internal sealed class GroupSenders(
         var subscription = subscriptions.Find(request.Group, request.Member, request.Call);
         // A client may send before its join has created the group. The group has no quorum until then.
         var rules = table.RulesOf(request.Group) ?? subscription?.Rules ?? default;
+        // IsPrimaryOnly is the rule that every message of the group needs quorum.
         pendingSend.NeedsQuorum |= rules.IsPrimaryOnly;
         var quorumCheck = CheckQuorum(request.Group, rules, pendingSend.NeedsQuorum);
         var refusalOrNull = FindSendRefusal(request, subscription);
+        // A null check result means that the message needs quorum, and the group has none.
         if (refusalOrNull is null && quorumCheck is null) refusalOrNull = GroupOutcome.NoQuorum;
         if (refusalOrNull is { } refusal)
         {
@@ -42,14 +47,15 @@ internal sealed class GroupSenders(
         }
 
         var from = subscription?.Id ?? outgoing.CreateClientId();
-        // The receivers already know the process of a member whose join is complete, so its items omit it.
+        // HasMemberList means that the client's join is complete. The receivers then already know its process, so its
+        // items omit the process.
         var isKnownMember = subscription is { IsMember: true, HasMemberList: true };
         var process = isKnownMember ? null : subscription?.Process ?? request.Process;
         for (var i = 0; i < request.Messages.Count; i++)
         {
             var content = request.Messages[i];
             var isRest = subscription is { IsSendingLongMessage: true };
-            // Only the last message of a request can be incomplete.
+            // IsPart means that more of the message follows, which is possible only for a request's last message.
             var isPart = request.IsPart && i == request.Messages.Count - 1;
             var item = new GroupItem(
                 GroupItemKind.Said,
@@ -87,6 +93,7 @@ internal sealed class GroupSenders(
         }
 
         var rules = table.RulesOf(request.Group) ?? default;
+        // Of all actions, only a reply needs quorum, and only in a group whose messages need it.
         var needsQuorum = request.Kind == GroupItemKind.Replied && rules.IsPrimaryOnly;
         var quorumCheck = CheckQuorum(request.Group, rules, needsQuorum);
         // State transfer ignores flow control: a new member would wait forever if a part of the state were refused.
@@ -98,6 +105,7 @@ internal sealed class GroupSenders(
             return;
         }
 
+        // The action Changed replaces the text with which the member describes itself.
         if (request.Kind == GroupItemKind.Changed) subscription.Text = request.Content;
         var item = new GroupItem(
             request.Kind,

@@ -12,7 +12,8 @@ namespace Ocf.Groups;
 /// <remarks>
 /// A member is a client that has joined the group, and a listener only receives. The client's request to join stays
 /// open, and everything that it receives is an answer to that call: first the member list, then messages and changes,
-/// and last the reason for its removal (<c>SaidInGroup</c>). Messages are buffered, so that one answer carries many.
+/// and last the reason for its removal (the answer <c>SaidInGroup</c>, despite its name). Messages are buffered, so
+/// that one answer carries many.
 /// Separately, all answers can be held during a view change, so that a loss of quorum is reported before the messages.
 /// </remarks>
 internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGroup join, ComponentContext node)
@@ -53,14 +54,15 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
     public bool HasMemberList { get; private set; }
 
     /// <summary>
-    /// The members that were asked to admit the client; null unless it is waiting for their first answer.
+    /// In a group whose members must admit new clients: the members that were asked to admit this client. Null unless
+    /// the client is waiting for their first answer.
     /// </summary>
     public ProgramCall[]? MembersAskedToAdmit { get; set; }
 
     /// <summary>Whether a member has admitted the client, and the admission is waiting to be ordered.</summary>
     public bool IsAdmissionPending { get; set; }
 
-    /// <summary>Whether the client is in the middle of sending a long message.</summary>
+    /// <summary>Whether the client is in the middle of sending a long message, which is sent in parts.</summary>
     public bool IsSendingLongMessage => UnfinishedMessage is not null;
 
     /// <summary>
@@ -143,6 +145,7 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
             .. members.Select(
                 pair => DescribeMember(pair.Key, pair.Value.Text, pair.Value.Process, wasThere: pair.Key != id)),
         ];
+        // A long list is sent in several answers. An empty group still gets one answer.
         foreach (var part in allMembers.Chunk(GroupChanged.MaxMembers).DefaultIfEmpty([]))
             Send(new GroupChanged(view.Id.Packed, part, Gone: []), effects);
         ReportView(view, effects);

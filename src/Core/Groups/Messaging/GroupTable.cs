@@ -5,8 +5,9 @@ namespace Ocf.Groups;
 /// <summary>One member of a process group in the <see cref="GroupTable"/>.</summary>
 /// <param name="Text">The text that describes the member.</param>
 /// <param name="Rules">The rules of the group when the member joined.</param>
+/// <param name="State">Whether the member has the group's shared state.</param>
 /// <param name="Donor">The other member that this member has asked for the group's shared state.</param>
-/// <param name="StateRequestNumber">The number of this member's last request for that state.</param>
+/// <param name="StateRequestNumber">The number of this member's last request for the shared state.</param>
 internal sealed record MemberEntry(
     Payload Text, GroupRules Rules, MemberState State, ProgramCall Donor = default, ulong StateRequestNumber = 0,
     ProgramProcess? Process = null);

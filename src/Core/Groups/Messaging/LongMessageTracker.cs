@@ -6,8 +6,9 @@ namespace Ocf.Groups;
 /// Tracks the multi-part messages that have begun in the total order and not yet ended (paper 4.3.3).
 /// </summary>
 /// <remarks>
-/// Each part is an item in the order. Its <c>IsPart</c> means that more parts follow, and its <c>IsRest</c> that it
-/// continues an earlier part. A client has at most one unfinished message in a group, so the two identify the message.
+/// Each part is an item in the order, with two flags: <c>IsPart</c> means that more parts follow, and <c>IsRest</c>
+/// that the item continues an earlier part. The first part thus has only <c>IsPart</c>, and the last only
+/// <c>IsRest</c>. A client has at most one unfinished message in a group, so the group and the client identify it.
 /// </remarks>
 internal sealed class LongMessageTracker(SubscriptionList subscriptions)
 {

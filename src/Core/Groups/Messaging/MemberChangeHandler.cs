@@ -8,10 +8,15 @@ namespace Ocf.Groups;
 /// clients on this node.
 /// </summary>
 /// <remarks>
-/// A member here is a client in a group, and an item is an entry in the total order, which every node handles. A client
-/// normally joins with one <c>Joined</c> item. If the group's rule <c>AsksMembers</c> is set, that item only asks the
-/// members. The first to answer sends <c>Allowed</c> or <c>Refused</c>, and after <c>Allowed</c> the client's node
-/// sends <c>Admitted</c>, which adds the client. A local client's join is complete once it has the member list.
+/// A member here is a client in a group, and a subscription is this node's record of one of its own clients. An item
+/// is a group message, which every node handles in the same total order. A client normally joins with one
+/// <c>Joined</c> item. If the group's rule <c>AsksMembers</c> is set, a join has three steps:
+/// <list type="number">
+/// <item>The <c>Joined</c> item only asks the members.</item>
+/// <item>The first member to answer sends <c>Allowed</c> or <c>Refused</c>.</item>
+/// <item>After <c>Allowed</c>, the client's node sends <c>Admitted</c>, which adds the client.</item>
+/// </list>
+/// A local client's join is complete once it has the member list.
 /// <para>
 /// A group can have a shared state. <c>MemberState.Wanted</c> means that a member waits for that state, and
 /// <c>MemberState.Kept</c> that it has it. A long message is one that is sent as several items.
@@ -46,6 +51,7 @@ internal sealed class MemberChangeHandler(
                 return;
             }
 
+            // Step 1 of an admission: ask the members, and add nobody yet.
             if (rules.AsksMembers && item.Kind == GroupItemKind.Joined)
             {
                 if (localJoiner is { HasMemberList: false })
@@ -64,7 +70,8 @@ internal sealed class MemberChangeHandler(
         }
 
         var state = !isAnnouncement && BecomesFirstStateHolder(item) ? MemberState.Kept : item.State;
-        // An announced member may be waiting for the state. The item then names its donor and its request.
+        // An announced member may be waiting for the state. The item then names the member that is to send the state
+        // (the donor), and the number of the request for it.
         var member = new MemberEntry(
             item.Content, item.Rules, state, Donor: item.To, StateRequestNumber: item.About, Process: item.Process);
         if (!table.TryAdd(item.Group, item.From, member)) return;
@@ -74,11 +81,19 @@ internal sealed class MemberChangeHandler(
             if (subscription != localJoiner || subscription.HasMemberList)
                 subscription.ReportJoined(view.Id.Packed, item.From, member, wasThere: isAnnouncement, effects);
 
-        // A client of this node that has just joined gets the member list, the quorum, and later the group's state.
-        if (localJoiner is not { HasMemberList: false }) return;
+        if (localJoiner is { HasMemberList: false }) CompleteLocalJoin(localJoiner, item.Group, member, view, effects);
+    }
+
+    /// <summary>
+    /// Sends a client of this node that has just joined the member list and the group's quorum, and starts the transfer
+    /// of the group's state if the client wants it.
+    /// </summary>
+    private void CompleteLocalJoin(
+        GroupSubscription localJoiner, string group, MemberEntry member, View view, Effects effects)
+    {
         localJoiner.IsAdmissionPending = false;
-        localJoiner.ReportMemberList(view, table.MembersOf(item.Group), effects);
-        if (quorum.IsQuorate(item.Group) is { } isQuorate) localJoiner.Send(new GroupQuorumTold(isQuorate), effects);
+        localJoiner.ReportMemberList(view, table.MembersOf(group), effects);
+        if (quorum.IsQuorate(group) is { } isQuorate) localJoiner.Send(new GroupQuorumTold(isQuorate), effects);
         if (member.State != MemberState.Wanted) return;
         localJoiner.Send(new GroupStateTold(GroupStateStep.Coming, Member: default, Content: default), effects);
         stateTransfers.OnJoined(localJoiner);
@@ -131,7 +146,8 @@ internal sealed class MemberChangeHandler(
     }
 
     /// <summary>
-    /// Expels the members whose rules lost when partitions merged, because a group keeps one set of rules.
+    /// Expels members after partitions have merged. Each partition may have had the group with different rules. Only
+    /// one set of rules is kept, and <paramref name="gone"/> lists the members that had another.
     /// </summary>
     public void ExpelAfterMerge(string group, IReadOnlyList<ProgramCall> gone, ulong view, Effects effects)
     {

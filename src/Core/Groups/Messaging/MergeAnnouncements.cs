@@ -37,6 +37,7 @@ internal sealed class MergeAnnouncements(GroupTable table, OutgoingItemQueue out
 
         _announcingNodes = nodes;
         _isMerging = true;
+        // Hold back this node's ordinary items until the merge ends. The announcements are queued ahead of them.
         outgoing.HoldBack();
         QueueAnnouncements();
     }
@@ -52,6 +53,7 @@ internal sealed class MergeAnnouncements(GroupTable table, OutgoingItemQueue out
     public void OnDelivered(GroupItem item)
     {
         Invariant.That(IsExpected(item));
+        // Announced is the end mark, the last item of a node's announcements.
         if (item.Kind == GroupItemKind.Announced) SetAnnouncingNodes(_announcingNodes - item.From.Node);
     }
 

@@ -3,7 +3,10 @@ using Ocf.Nodes;
 
 namespace Ocf.Groups;
 
-/// <summary>The total order of a new view begins on this node. Reported to the checkers of test runs.</summary>
+/// <summary>
+/// The total order of a new view begins on this node. An "order" is the sequence in which the members of one view
+/// deliver the items (messages and membership changes) of process groups. Reported to the checkers of test runs.
+/// </summary>
 /// <param name="Last">The id of the previous order that this node took part in.</param>
 /// <param name="Delivered">How many items of that order this node has delivered to its clients.</param>
 /// <param name="Together">The members that took part in that order too.</param>

@@ -41,6 +41,7 @@ internal sealed class StateTransfers(
         var members = table.MembersOf(group);
         foreach (var subscription in subscriptions.GetByGroup(group))
         {
+            // A member is in the state Wanted until it has the group's state, and in the state Kept afterwards.
             var lacksState =
                 members.TryGetValue(subscription.Id, out var member) && member.State == MemberState.Wanted;
             if (!lacksState) continue;
@@ -103,8 +104,10 @@ internal sealed class StateTransfers(
         if (!members.TryGetValue(item.To, out var member) || !members.ContainsKey(item.From)) return;
         // Accept only the answer to the latest request. The state for an earlier request would lack the messages that
         // were sent between the two requests.
+        // About is the number of the request that this item answers.
         var answersLatestRequest = member.Donor == item.From && member.StateRequestNumber == item.About;
         if (member.State != MemberState.Wanted || !answersLatestRequest) return;
+        // IsPart means that more parts follow.
         var isLastPart = !item.IsPart;
         if (isLastPart) MarkHasState(item.Group, item.To);
         var step = isLastPart ? GroupStateStep.Ends : GroupStateStep.Part;
@@ -132,8 +135,8 @@ internal sealed class StateTransfers(
         table.UpdateMember(group, id, member => member with { State = MemberState.Kept });
 
     /// <summary>
-    /// Repeats a failed request, unless the new member has already asked another donor, because two states would then
-    /// mix.
+    /// Repeats a failed request. Does nothing if the new member is a client of another node (<paramref name="joiner"/>
+    /// is null), or has already asked another donor, because the states from two donors would then mix.
     /// </summary>
     private void RepeatRequest(GroupSubscription? joiner, ProgramCall previousDonor)
     {

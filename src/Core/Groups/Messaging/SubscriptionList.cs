@@ -15,17 +15,21 @@ internal sealed class SubscriptionList
     public IEnumerable<GroupSubscription> All => _byGroup.Values.SelectMany(subscriptions => subscriptions);
 
     /// <summary>
-    /// Returns a group's subscriptions as a list, because an interface would allocate an enumerator for each message.
+    /// Returns a group's subscriptions. The type is a concrete list, because enumerating an interface would allocate an
+    /// enumerator for each message that is delivered.
     /// </summary>
     public List<GroupSubscription> GetByGroup(string group) => _byGroup.GetValueOrDefault(group, NoSubscriptions);
 
+    /// <summary>Finds a subscription by the cluster-wide id of the call with which its client joined.</summary>
     public GroupSubscription? Find(string group, ProgramCall id) =>
         GetByGroup(group).FirstOrDefault(subscription => subscription.Id == id);
 
+    /// <summary>Finds a subscription by the local call with which its client joined.</summary>
     public GroupSubscription? Find(ClientCall call) => _byCall.GetValueOrDefault((call.Session, call.Number));
 
     /// <summary>
-    /// Finds the subscription that a call's client has in a group, by the number of the call with which it joined.
+    /// Finds a subscription of the client that has sent <paramref name="call"/>. The client names the subscription by
+    /// its group and by the number of the earlier call with which it joined.
     /// </summary>
     public GroupSubscription? Find(string group, ulong joinCallNumber, ClientCall call) =>
         Find(call with { Number = joinCallNumber }) is { } subscription && subscription.Group == group

@@ -18,10 +18,10 @@ namespace Ocf.Groups;
 /// </list>
 /// A position is stable once all members have confirmed it. A safe item is delivered only when it is stable.
 /// <para>
-/// The senders assign the positions, and not the sequencer. A sequencer that assigned them could be partitioned away
-/// before the senders learn where their items stand (scenario
-/// <c>groups-registers-and-events-survive-dense-faults</c>). As it is, a sender always has the whole order up to its
-/// own last item. So all partitions that deliver an item do so in the same view and at the same position.
+/// The senders assign the positions, and not the sequencer. If the sequencer assigned them, it could be cut off before
+/// the senders learn the positions of their own items (scenario
+/// <c>groups-registers-and-events-survive-dense-faults</c>). Here a sender always has the whole order up to its own
+/// last item. So all partitions that deliver an item do so in the same view and at the same position.
 /// </para>
 /// </remarks>
 internal sealed class TurnProtocol(NodeId self, View view, ItemStream stream, OutgoingItemQueue ownItems)
@@ -56,8 +56,10 @@ internal sealed class TurnProtocol(NodeId self, View view, ItemStream stream, Ou
     public View View => view;
 
     /// <summary>Whether <see cref="Send"/> has a confirmation, a batch or a sequencer's message to send.</summary>
-    public bool HasMessagesToSend => MustConfirm || _lastGrantedTurn == _currentTurn
+    public bool HasMessagesToSend => MustConfirm || IsOwnTurn
         || _sequencer is { ShouldAnnounceStable: true } or { CanGrantTurn: true };
+
+    private bool IsOwnTurn => _lastGrantedTurn == _currentTurn;
 
     private bool WantsTurn => ownItems.HasUnsent && !_hasRequestedTurn;
 
@@ -96,9 +98,8 @@ internal sealed class TurnProtocol(NodeId self, View view, ItemStream stream, Ou
     public void OnBatchReceived(ItemsOrdered batch, Effects effects)
     {
         var isDuplicate = batch.First <= stream.Received || _earlyBatches.ContainsKey(batch.First);
-        var isOwnTurn = _lastGrantedTurn == _currentTurn;
         var isTooFarAhead = batch.First > stream.Received + 1 && _earlyBatches.Count == Sequencer.MaxBatchesAhead;
-        if (isDuplicate || isOwnTurn || isTooFarAhead)
+        if (isDuplicate || IsOwnTurn || isTooFarAhead)
         {
             ReportInconsistentBatch(batch, effects);
             return;
@@ -120,7 +121,7 @@ internal sealed class TurnProtocol(NodeId self, View view, ItemStream stream, Ou
     {
         if (MustConfirm) SendConfirmation(effects);
         if (_sequencer is not null) RunSequencer(_sequencer, effects);
-        if (_lastGrantedTurn == _currentTurn) SendOwnTurn(effects);
+        if (IsOwnTurn) SendOwnTurn(effects);
         Invariant.That(_lastGrantedTurn != _currentTurn); // Keeping a turn would block all members.
     }
 
@@ -164,7 +165,7 @@ internal sealed class TurnProtocol(NodeId self, View view, ItemStream stream, Ou
         _earlyBatches.Clear();
         _hasRequestedTurn = false;
         // Appending the last batch advances _currentTurn, which ends this loop.
-        for (var batchCount = 1; _lastGrantedTurn == _currentTurn; batchCount++)
+        for (var batchCount = 1; IsOwnTurn; batchCount++)
         {
             var items = ownItems.DequeueBatch();
             var isLast = batchCount == MaxBatchesPerTurn || !ownItems.HasUnsent;
@@ -180,7 +181,7 @@ internal sealed class TurnProtocol(NodeId self, View view, ItemStream stream, Ou
     {
         // No other member may send during this member's turn. The sequencer also knows if no turn is granted at all.
         var isNoTurnGranted = _sequencer is { HasOpenTurn: false };
-        var isInTurn = _lastGrantedTurn != _currentTurn && !isNoTurnGranted;
+        var isInTurn = !IsOwnTurn && !isNoTurnGranted;
         var fitsTurnLimit = batch.EndsTurn || _batchesInTurn + 1 < MaxBatchesPerTurn;
         if (isInTurn && fitsTurnLimit) Append(batch);
         else ReportInconsistentBatch(batch, effects);

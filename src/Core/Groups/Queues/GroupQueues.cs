@@ -9,12 +9,9 @@ namespace Ocf.Groups;
 /// <see cref="WorkQueue"/>.
 /// </summary>
 /// <remarks>
-/// This folder implements work queues. <c>GroupQueues</c> is the component that clients talk to. Inside the replicated
-/// state, <c>QueueProcedure</c> passes each call to a <c>WorkQueue</c>. <c>QueueHealth</c> reports the failed messages.
-/// <para>
-/// A client that receives messages is a worker, and joining a queue opens a session for it. In a request, <c>Once</c>
-/// is the idempotency key. A command's <c>Level</c> is the protocol level that the command needs.
-/// </para>
+/// A client that receives messages is a worker, and joining a queue opens a session for it. A request to put or edit a
+/// message becomes a command of the replicated state. In a request, <c>Once</c> is the idempotency key. A command's
+/// <c>Level</c> is the protocol level that the command needs.
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class GroupQueues : IComponent
@@ -83,6 +80,7 @@ public sealed class GroupQueues : IComponent
     /// <summary>Undoes the worker's earlier request for a message, because the worker never saw the answer.</summary>
     private void OnReturnToQueue(ReturnToQueue request, Effects effects)
     {
+        // Take is the number of the call with which the worker asked for the message.
         var earlierCall = request.Call with { Number = request.Take };
         effects.Raise(new SessionUndo(earlierCall));
         effects.Answer(request.Call, new QueueReturned());
@@ -138,6 +136,7 @@ public sealed class GroupQueues : IComponent
         PutInQueue { Priority: < 0 or > PutInQueue.LowestPriority } => "a priority is from 0, the highest, to 3",
         PutInQueue put => SessionLimits.ObjectionToName(put.Queue),
         PutWithLimit { Attempts: < 1 } or PutWithOrder { Attempts: < 1 } => "a message needs at least 1 attempt",
+        // The other two kinds of put have the same rules for the priority and the name as a plain put.
         PutWithLimit put =>
             FindValidationError(new PutInQueue(put.Queue, put.Text, put.Priority, put.Once, put.Patience)),
         PutWithOrder put =>

@@ -18,7 +18,9 @@ public sealed partial record QueueHead(int Length);
 /// How many of the attempts do not count towards the limit. These are the attempts before an operator's retry. At
 /// protocol level 4 they also include attempts whose worker cancelled its request.
 /// </param>
-/// <param name="IsFailing">The message has no limit and has failed ten times, so it is retried with pauses.</param>
+/// <param name="IsFailing">
+/// The message has no limit and has failed ten times, so a pause (a backoff) precedes each further attempt.
+/// </param>
 /// <param name="IsPaused">No worker gets the message until the leader of the replicated log ends the pause.</param>
 [Wire, ReleasedAt(3, 4)]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -91,7 +93,8 @@ internal sealed partial record QueueEdit(ulong Number, bool Retries);
 /// The worker's request for a message; null if the worker is idle. It stays set while the worker holds the message.
 /// </param>
 /// <param name="Since">
-/// The revision at which the worker asked for a message, or received one. In the latter case it is the message's token.
+/// The revision of the replicated state at which the worker asked for a message, or received one. While the worker
+/// holds a message, this revision is also the token by which the worker finishes that message.
 /// </param>
 /// <param name="Message">The key of the message that the worker holds; empty for none.</param>
 [Wire]

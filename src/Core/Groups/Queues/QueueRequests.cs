@@ -6,7 +6,7 @@ namespace Ocf.Groups;
 /// A client's request to put a message into a queue. The answer is a <see cref="StateChanged"/>, whose revision is the
 /// number of the message.
 /// </summary>
-/// <param name="Priority">From 0, the highest, to 3. A message passes those of lower priorities.</param>
+/// <param name="Priority">From 0, the highest, to 3. A message overtakes those of lower priorities.</param>
 /// <param name="Once">
 /// An id that keeps a retried request from taking effect twice; see <see cref="StateCommand"/>.
 /// </param>
@@ -38,7 +38,7 @@ public sealed partial record JoinQueue([Max(SessionLimits.Name)] string Queue) :
 /// A worker waits for the next message. If it holds an unfinished message, that one returns to the queue, as it also
 /// does when the worker leaves, dies or loses its node.
 /// </summary>
-/// <param name="Worker">The number of the call by which the client has joined.</param>
+/// <param name="Worker">Identifies the worker: the call number of its <see cref="JoinQueue"/> request.</param>
 [Wire(27, 18), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record TakeFromQueue(ulong Worker) : ClientRequest
@@ -47,7 +47,7 @@ public sealed partial record TakeFromQueue(ulong Worker) : ClientRequest
 }
 
 /// <summary>A worker has finished its message, which is then removed from the queue.</summary>
-/// <param name="Worker">The number of the call by which the client has joined.</param>
+/// <param name="Worker">Identifies the worker: the call number of its <see cref="JoinQueue"/> request.</param>
 /// <param name="Token">The token of the <see cref="QueuedMessage"/>.</param>
 [Wire(27, 19), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -147,14 +147,17 @@ internal sealed partial record PutWithOrder(
 /// whose answer may already have been on its way. The message keeps its place and uses up no attempt. The answer is a
 /// <see cref="QueueReturned"/>.
 /// </summary>
-/// <param name="Take">The number of the call by which the worker has asked for the message.</param>
+/// <param name="Take">The call number of the cancelled <see cref="TakeFromQueue"/> request.</param>
 [Wire(27, 27), Since(FeatureLevel.UnseenMessages)]
 internal sealed partial record ReturnToQueue(ulong Take) : ClientRequest
 {
     public override ClientAccess Needs => ClientAccess.Use;
 }
 
-/// <summary>Confirms that the node forwards the return before any later request of the worker.</summary>
+/// <summary>
+/// The answer to <see cref="ReturnToQueue"/>. It confirms that the node forwards that request before any later request
+/// of the worker.
+/// </summary>
 [Wire(27, 28), Since(FeatureLevel.UnseenMessages)]
 internal sealed partial record QueueReturned : ClientAnswer;
 

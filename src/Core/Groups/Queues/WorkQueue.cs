@@ -6,15 +6,23 @@ namespace Ocf.Groups;
 
 /// <summary>
 /// The state machine of one work queue. The oldest message of the highest priority goes to the worker that has waited
-/// longest, and stays in the queue until a worker has finished it. A message that comes back unfinished keeps its place
-/// for as long as its <see cref="QueueOrder"/> allows. It is set aside as failed only if it has its own limit of
-/// attempts; otherwise it is retried with backoff.
+/// longest, and stays in the queue until a worker has finished it.
+/// <para>
+/// A message that comes back unfinished either keeps its place or goes to the back, as its <see cref="QueueOrder"/>
+/// says. When a message reaches its own limit of attempts, it is set aside as failed. A message without such a limit
+/// is retried for ever, but after ten attempts with a pause before each.
+/// </para>
 /// </summary>
 /// <remarks>
-/// <c>Members</c> are the sessions of the workers. A worker is idle, waits for a message, or holds one. Its
-/// <c>Wish</c> is its request for a message (null while it is idle), and its <c>Message</c> is the key of the message
-/// that it holds (empty for none). <c>Since</c> is the revision at which it began to wait or got the message; in the
-/// latter case it is also the token with which the worker finishes that message.
+/// <c>Members</c> are the sessions of the workers. The <c>WorkerEntry</c> of a session is in one of three states:
+/// <list type="bullet">
+/// <item>Idle: <c>Wish</c>, the worker's request for a message, is null.</item>
+/// <item>Waiting: <c>Wish</c> is set, and <c>Since</c> is the revision at which the wait began.</item>
+/// <item>
+/// Holding: <c>Message</c> is the key of the assigned message, and <c>Since</c> is the revision of the assignment. The
+/// worker presents that revision as a token when it finishes the message.
+/// </item>
+/// </list>
 /// </remarks>
 internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMachine<QueueHead, WorkerEntry>(state, key)
 {
@@ -29,8 +37,8 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
 
     /// <summary>
     /// A message's key has the form <c>queued/QUEUE#</c>, then a section, then a number, so that key order is delivery
-    /// order. Messages that can be handed out are in the active sections, which are named after the priorities, "0" to
-    /// "3". These two sections hold the other messages, and sort after every priority.
+    /// order. Messages that can be handed out are in the "active" sections, which are named after the priorities, "0"
+    /// to "3". The sections "failed" and "paused" hold the other messages, and sort after the active ones.
     /// </summary>
     private const string FailedSection = "failed", PausedSection = "paused";
 
@@ -39,16 +47,18 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
 
     private readonly string _messageKeyPrefix = StateTopic.PrefixOf(MessagePrefix + key[Prefix.Length..]);
 
-    /// <summary>The queue's length. While this is not empty, the queue's entry stays even without workers.</summary>
+    /// <summary>
+    /// The text of the queue's own entry in the replicated state: its length, or empty for zero. An entry with a text
+    /// is kept even when the queue has no workers.
+    /// </summary>
     protected override string EntryText => Head.Length == 0 ? "" : Head.Length.ToString(CultureInfo.InvariantCulture);
 
     /// <summary>The name of the queue in a key that begins with <see cref="MessagePrefix"/>.</summary>
     public static string GetQueueName(string key) => key[MessagePrefix.Length..].Split(StateTopic.Separator)[0];
 
     /// <summary>
-    /// Whether a message is set aside as failed, or keeps failing and is retried with pauses. A message that has not
-    /// changed since its creation was never given to a worker. That is true of most messages in a long queue, so this
-    /// is checked first, to avoid unpacking them.
+    /// Whether a message is set aside as failed, or keeps failing and is retried with pauses. The first test only saves
+    /// unpacking most messages of a long queue: one that is unchanged since its creation was never given to a worker.
     /// </summary>
     public static bool HasFailed(StateEntry message) => message.Changed != message.Created
         && (GetKeyFromSection(message).StartsWith(FailedSection) || message.Data.Unpack<QueuedEntry>().IsFailing);
@@ -72,7 +82,8 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
         // Leave half of the replicated state's space to the cluster itself.
         if (State.FreeBytes < StateLimits.Total / 2) return true;
 
-        // A first message makes the queue's entry stay without workers. Leave half of the entries to workers.
+        // The number of entries under Prefix is limited. With its first message, the queue's entry starts to stay even
+        // without workers. Refuse that once half of the entries are in use, so that workers can still join.
         var isFirstMessage = Head.Length == 0;
         return isFirstMessage && State.FindByPrefix(Prefix).Count() >= SessionLimits.Entries / 2;
     }
@@ -145,6 +156,7 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
 
     protected override void OnCancel(Worker worker, ulong requestNumber)
     {
+        // Ignore the cancellation of any request but the worker's current one.
         if (worker.Data.Wish?.Number != requestNumber) return;
         // If a message was assigned before the cancellation arrived, the client has not seen it. Undo that attempt.
         if (FindMessageIfAttemptsCount(worker) is { } message)
@@ -184,7 +196,10 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
     /// <summary>Whether a message is in the section of a priority, whose name is a digit.</summary>
     private static bool IsInActiveSection(StateEntry message) => char.IsAsciiDigit(GetKeyFromSection(message)[0]);
 
-    /// <summary>Returns the assignable messages in order. None may pass a message with strict order.</summary>
+    /// <summary>
+    /// Returns the messages that can be assigned, in delivery order. The list ends at the first message with strict
+    /// order, because no later message may overtake that one.
+    /// </summary>
     private IEnumerable<StateEntry> GetAvailableMessages()
     {
         foreach (var message in State.FindByPrefix(_messageKeyPrefix).TakeWhile(IsInActiveSection))

@@ -61,6 +61,7 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
     /// The nodes of the view, if its protocol level guards first primaries against lost disks; else empty.
     /// </param>
     /// <returns>The primary, if this node now knows that it is formed.</returns>
+    /// <remarks><paramref name="missingHistory"/> says what this node may have forgotten with a lost disk.</remarks>
     public GroupPrimary? Begin(
         GroupNodes groupNodes, NodeSet voters, MissingHistory missingHistory, Effects effects,
         NodeSet guardedNodes = default)
@@ -98,6 +99,7 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
             history.Last.Nodes.IsEmpty || history.Tried.All(each => each.Number > history.Last.Number),
             history.Last, history.Tried.Count);
         var (_, group, last, tried, disks, isForgotten) = history;
+        // The report also says whether this node may have forgotten primaries, and which disk it has now.
         var (mayHaveForgottenAnyGroup, hadEmptyDisk, disk) = missingHistory;
         effects.Send(
             _currentVote.Nodes,
@@ -142,13 +144,16 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
     }
 
     /// <summary>
-    /// Whether this group must be named to a node that asks which groups it may have forgotten. It must if a primary
-    /// may have been formed. It also must if the current vote includes that node and began before the view of the
-    /// question (<paramref name="view"/>, as a packed id), because that vote may still form a primary.
+    /// Whether this group must be listed in the answer to a node that asks which groups it may have forgotten.
+    /// <paramref name="view"/> is the packed id of the view in which that node asks.
     /// </summary>
-    public bool MustBeNamedTo(NodeId node, ulong view) =>
-        history.Last.Number > 0 || history.Tried.Count > 0
-            || (_currentVote.View < view && _currentVote.Nodes.Contains(node));
+    public bool MustBeNamedTo(NodeId node, ulong view)
+    {
+        var mayHaveFormedPrimary = history.Last.Number > 0 || history.Tried.Count > 0;
+        // A vote from an earlier view that includes the node may still form a primary.
+        var mayStillFormPrimary = _currentVote.View < view && _currentVote.Nodes.Contains(node);
+        return mayHaveFormedPrimary || mayStillFormPrimary;
+    }
 
     /// <summary>
     /// Records that this node may have forgotten primaries of the group. Another node knows the group, which may be
@@ -167,7 +172,7 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
     {
         Invariant.That(
             report.From == from && report.Group == history.Group, report.From, from, report.Group, history.Group);
-        // Keep a report that is ahead until this node reaches the same position in the order.
+        // The report may belong to a vote that this node has not begun yet, so keep each node's newest report.
         var hasNewerReport =
             _reports.TryGetValue(from, out var previousReport) && previousReport.Nodes.IsAfter(report.Nodes);
         if (!hasNewerReport) _reports[from] = report;
@@ -225,19 +230,8 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
     private void StartAttemptIfPossible(Effects effects)
     {
         Invariant.That(_attempt is null && _currentVote.Nodes.Contains(self), _currentVote.Nodes, self);
-        var reports = new List<PrimaryKnown>();
+        if (CollectReports() is not { } reports) return;
         var nodes = _currentVote.Nodes;
-        foreach (var node in nodes)
-        {
-            if (!_reports.TryGetValue(node, out var nodeReport) || nodeReport.Nodes != _currentVote) return;
-            reports.Add(nodeReport);
-        }
-
-        // A node may not know that it has lost a disk, but the attempts that the others remember show it.
-        for (var i = 0; i < reports.Count; i++)
-            if (AttemptDisks.WasDiskReplaced(reports[i], reports))
-                reports[i] = reports[i] with { MayHaveForgotten = true, HadEmptyDisk = true };
-
         var ownReport = reports.Single(report => report.From == self);
         if (MustWaitForNewDisks(ownReport, reports)) return;
 
@@ -264,14 +258,36 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
         // succeed while it had its old disk, so it must never testify that they failed.
         if (!RemembersAttempts(ownReport) && AttemptDisks.WasDiskReplaced(ownReport, reports))
             lastDoubtedAttempt = highestNumber;
-        history = history with { Last = lastPrimary, Tried = [.. unresolved, _attempt.Value],
-            Disks = AttemptDisks.GetOldestDisks(reports) };
+        history = history with
+        {
+            Last = lastPrimary,
+            Tried = [.. unresolved, _attempt.Value],
+            // The disks that the nodes had at these attempts, by which a later vote detects a replaced disk.
+            Disks = AttemptDisks.GetOldestDisks(reports),
+        };
         Invariant.That(
             highestNumber >= history.Last.Number && history.Tried.Count <= MaxUnresolvedAttempts, highestNumber,
             history.Last.Number, history.Tried.Count);
         effects.Raise(new GroupPrimaryTried(history.Group, _attempt.Value));
         effects.Write(history);
         effects.Send(nodes, new PrimaryTried(history.Group, _currentVote));
+    }
+
+    /// <summary>Returns each node's report for the current vote, or null while any report is missing.</summary>
+    private List<PrimaryKnown>? CollectReports()
+    {
+        var reports = new List<PrimaryKnown>();
+        foreach (var node in _currentVote.Nodes)
+        {
+            if (!_reports.TryGetValue(node, out var nodeReport) || nodeReport.Nodes != _currentVote) return null;
+            reports.Add(nodeReport);
+        }
+
+        // A node may not know that it has lost a disk, but the attempts that the others remember show it.
+        for (var i = 0; i < reports.Count; i++)
+            if (AttemptDisks.WasDiskReplaced(reports[i], reports))
+                reports[i] = reports[i] with { MayHaveForgotten = true, HadEmptyDisk = true };
+        return reports;
     }
 
     /// <summary>
@@ -291,6 +307,7 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
         // and their sets may differ after a change of the cluster.
         var lastPrimaries =
             reports.Select(report => report.Last).Where(primary => primary.Number == lastPrimary.Number).Distinct();
+        // IsContinuedBy tests whether the given nodes include a majority of the primary.
         return unresolved.Concat(lastPrimaries).All(primary => primary.IsContinuedBy(GetAwareNodes(primary, reports)));
     }
 

@@ -4,13 +4,16 @@ using Ocf.Nodes;
 namespace Ocf.Groups;
 
 /// <summary>
-/// Finds the groups that this node may have forgotten by losing its disk. The node may have been in a group's first
-/// primary, and must not help nodes that never heard of that primary to form another first one (paper 4.3.2). So it
-/// asks every other node once for the names of its groups. Until all have answered, any group may be a forgotten one.
+/// Finds the process groups whose voting history this node may have forgotten by losing its disk (paper 4.3.2).
 /// </summary>
 /// <remarks>
 /// A primary is a set of nodes that has a group's quorum under dynamic voting (<c>DynamicVoting</c>). Each later
 /// primary needs a majority of the previous one, but the first needs only a majority of the voters.
+/// <para>
+/// Suppose that n1 and n2 form a group's first primary, and n2 then loses its disk. n3 has never heard of the group, so
+/// n2 and n3 could form a second "first" primary. To prevent that, n2 asks every other node once for the names of its
+/// groups. Until all have answered, n2 treats every group as one that it may have forgotten.
+/// </para>
 /// <para>
 /// Every node also asks for the names when nodes are added or removed, because a majority of the new voters need not
 /// overlap a first primary of the old ones (scenario <c>nodes-come-and-go-among-random-faults</c>).
@@ -132,5 +135,5 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configuredMembers)
 /// Any group may be a forgotten one, because some node has yet to name its groups.
 /// </param>
 /// <param name="HadEmptyDisk">The node has joined others with an empty disk, and may lack its own attempts.</param>
-/// <param name="Disk">See <see cref="PrimaryKnown.Disk"/>.</param>
+/// <param name="Disk">The number of the node's disk. See <see cref="PrimaryKnown.Disk"/>.</param>
 internal readonly record struct MissingHistory(bool MayHaveForgottenAnyGroup, bool HadEmptyDisk, ulong Disk = 0);

@@ -10,13 +10,19 @@ namespace Ocf.Groups;
 /// that the first member chose. A group's quorum is independent of the cluster's, unless its rule requires both.
 /// </summary>
 /// <remarks>
-/// Under dynamic voting (the rule <c>LastView</c>), the nodes that have members of a group need a majority of the
-/// previous primary, which is the last set of nodes that had the group's quorum. They then form the next primary.
-/// <para>
-/// This folder decides the quorum of process groups. <c>GroupQuorum</c> is the component, and <c>DynamicVoting</c> runs
-/// the dynamic voting that forms a <c>GroupPrimary</c> for one group. <c>AttemptDisks</c> and <c>ForgottenGroups</c>
-/// keep that voting safe when nodes lose their disks.
-/// </para>
+/// A group's rule is one of: the cluster's quorum, a majority of its voters, one of several listed sets of nodes, or
+/// dynamic voting (<c>LastView</c>). Most of this class serves dynamic voting:
+/// <list type="number">
+/// <item>A "primary" is a set of nodes that has the group's quorum. The first needs a majority of the voters, and each
+/// later one a majority of the previous primary.</item>
+/// <item>When the set of nodes with members changes, <c>DynamicVoting</c> holds a vote. Each node reports the last
+/// primary that it knows (<c>PrimaryKnown</c>), and then confirms an attempt to form the next (<c>PrimaryTried</c>).
+/// </item>
+/// <item>A node that has lost its disk has forgotten its primaries, and could help to form a second "first" one. So
+/// <c>ForgottenGroups</c> asks the other nodes for the names of their groups (<c>GroupNamesWanted</c>).</item>
+/// <item>Newer protocol levels add two "guards" against lost disks: a first primary is announced to the other voters,
+/// and it gets a number above any that a lost disk may have known.</item>
+/// </list>
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class GroupQuorum : IComponent
@@ -44,7 +50,7 @@ public sealed class GroupQuorum : IComponent
     private ClusterConfiguration _configuration;
     private View? _view;
 
-    // The first view whose protocol level has the guards that GetGuardedNodes describes; null before that view.
+    // The first view whose protocol level has the guards against lost disks; null before that view.
     private ViewId? _guardedSince;
 
     // The highest key of a PrimaryRecord so far. Each group's record on disk has its own.
@@ -136,9 +142,11 @@ public sealed class GroupQuorum : IComponent
 
         foreach (var record in started.Records.OfType<PrimaryRecord>())
         {
-            // The previous incarnation may have seen its last attempt succeed, without having recorded that yet.
+            // Tried lists the attempts to form a primary. The previous incarnation may have seen the last one succeed
+            // without recording that, so this node must not testify that the attempt failed.
             var lastTried = record.Tried is [.., var last] ? last.Number : 0;
             _votingByGroup.Add(record.Group, new DynamicVoting(_self, record, lastTried));
+            // A record's Number is its key on disk, and not the number of a primary.
             _lastRecordKey = Math.Max(_lastRecordKey, record.Number);
         }
     }
@@ -151,10 +159,12 @@ public sealed class GroupQuorum : IComponent
 
     private void OnVotesChanged(VotesChanged changed)
     {
-        // Each group is reported again in the view that has these votes.
+        // No decision is updated here, because each group gets a GroupNodesChanged in the view that has the new votes.
         _configuration = changed.Configuration;
         var haveMembersChanged = _forgottenGroups.UpdateMembers(_configuration.MemberNodes);
         if (!haveMembersChanged) return;
+
+        // The votes in progress rest on reports that were made under the previous set of configured nodes.
         foreach (var voting in _votingByGroup.Values) voting.Suspend();
     }
 
@@ -166,6 +176,7 @@ public sealed class GroupQuorum : IComponent
         // WentBack holds the members whose stores were rolled back to an older copy.
         if (view.WentBack.Contains(_self)) ForgetPrimaries(effects);
         if (view.Level >= FeatureLevel.ProcessGroups) _forgottenGroups.OnViewInstalled(view, effects);
+
         // Until the cluster has had quorum, all members count as newcomers, so no node can tell that its disk is a
         // replacement. Announce the known primaries, from which such a node learns what it has forgotten
         // (scenario `a-group-survives-a-new-disk-before-the-first-quorum`).
@@ -173,6 +184,8 @@ public sealed class GroupQuorum : IComponent
         if (_guardedSince is not null && areAllNewcomers)
             foreach (var voting in _votingByGroup.Values)
                 voting.AnnouncePrimary(view.Nodes - _self, effects);
+
+        // Handle the requests for group names that were waiting for a view.
         if (_earlyRequests.Count == 0) return;
         var earlyRequests = _earlyRequests.ToArray();
         _earlyRequests.Clear();
@@ -251,7 +264,6 @@ public sealed class GroupQuorum : IComponent
 
     /// <summary>
     /// Returns the nodes among which a first primary is guarded against lost disks; empty if the guards do not apply.
-    /// The guards announce that primary to other voters, and number it above any that a lost disk may have known.
     /// </summary>
     private NodeSet GetGuardedNodes(GroupNodes groupNodes)
     {
@@ -280,7 +292,8 @@ public sealed class GroupQuorum : IComponent
         var haveAllAnswered = _forgottenGroups.OnNamesReceived(from, response, effects);
         if (!haveAllAnswered) return;
 
-        // This node now knows which groups it has not forgotten, so its new reports may unblock their votes.
+        // This node now knows which groups it has not forgotten. Send its reports (PrimaryKnown) again, because votes
+        // on those groups may be blocked by its earlier report that it may have forgotten any group.
         Invariant.That(!_forgottenGroups.MissingHistory.MayHaveForgottenAnyGroup);
         foreach (var voting in _votingByGroup.Values) voting.SendReport(_forgottenGroups.MissingHistory, effects);
     }
@@ -297,10 +310,13 @@ public sealed class GroupQuorum : IComponent
 
     /// <summary>
     /// Whether the group's nodes are a majority of its voters. If the group names no voters, the configured votes of
-    /// all nodes count. Named voters count one each, whatever the configuration says, because a configuration change is
-    /// safe only for a majority of all nodes. Otherwise a partition with the cluster's quorum could win the group by
-    /// raising the votes of its only named voter, or by removing the other voters.
+    /// all nodes count. Named voters count one each, whatever the configuration says.
     /// </summary>
+    /// <remarks>
+    /// Any partition with the cluster's quorum can change the configuration. If configured votes counted for named
+    /// voters, such a partition could win the group by raising the votes of its only named voter, or by removing the
+    /// other voters.
+    /// </remarks>
     private bool HasMajority(GroupNodesChanged group)
     {
         Invariant.That(group.Rules.Quorum == GroupQuorumRule.Majority, group.Rules.Quorum);

@@ -8,10 +8,21 @@ namespace Ocf.Groups;
 /// group. A primary is a set of nodes that has the group's quorum, and needs a majority of the previous primary. The
 /// first primary needs a majority of the voters instead, which by default are all configured nodes.
 /// </summary>
+/// <remarks>
+/// The vote has two rounds:
+/// <list type="number">
+/// <item>Each node of the group sends this report to the others.</item>
+/// <item>
+/// If the reports allow a new primary, each node stores an attempt to form it, and sends <see cref="PrimaryTried"/>.
+/// </item>
+/// </list>
+/// A node whose disk is replaced forgets its attempts. So each disk has a number, which is higher than the numbers of
+/// that node's earlier disks, and nodes record each other's disk numbers with their attempts.
+/// </remarks>
 /// <param name="Nodes">The change of the group's nodes that started this vote, and so identifies it.</param>
 /// <param name="Last">The last primary that the sender knows to have been formed.</param>
-/// <param name="Tried">The later attempts, which may or may not have formed a primary.</param>
-/// <param name="Disks">See <see cref="PrimaryRecord.Disks"/>.</param>
+/// <param name="Tried">The attempts after <paramref name="Last"/>, which may or may not have formed a primary.</param>
+/// <param name="Disks">The disk numbers recorded with those attempts. See <see cref="PrimaryRecord.Disks"/>.</param>
 /// <param name="MayHaveForgotten">
 /// The sender may not know of earlier primaries, because it has lost a disk or because the voters have changed.
 /// </param>
@@ -19,8 +30,10 @@ namespace Ocf.Groups;
 /// The number of the last attempt that an earlier incarnation or disk of the sender made. The sender may have forgotten
 /// that an attempt up to this number succeeded, so it cannot testify that such an attempt failed.
 /// </param>
-/// <param name="HadEmptyDisk">The node has joined others with an empty disk, and may lack its own attempts.</param>
-/// <param name="Disk">Distinguishes the node's disk from its earlier ones, which have lower numbers.</param>
+/// <param name="HadEmptyDisk">
+/// The sender has joined the other nodes with an empty disk, so it may have forgotten its own attempts.
+/// </param>
+/// <param name="Disk">The number of the sender's current disk.</param>
 [Wire(19, 0), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record PrimaryKnown(
@@ -37,7 +50,7 @@ public sealed partial record PrimaryKnown(
 {
     public override Channel Channel => Channel.Reliable;
 
-    // A disk number is an incarnation, which has at most 40 bits.
+    // Disk numbers are taken from incarnation numbers, which have at most 40 bits.
     internal override bool IsPlausible => Last.IsPlausible && Disk < 1UL << 40
         && Tried.All(each => each is { Number: > 0, IsPlausible: true });
 }
@@ -68,9 +81,10 @@ public sealed partial record FirstPrimaryFormed([Max(GroupName.MaxText)] string 
 /// <param name="Last">
 /// The last primary known to have been formed. Before the first one, its number is zero and its nodes are the voters.
 /// </param>
-/// <param name="Tried">The later attempts, which may or may not have formed a primary.</param>
+/// <param name="Tried">The attempts after <paramref name="Last"/>, which may or may not have formed a primary.</param>
 /// <param name="Disks">
-/// By node index: the node's oldest disk number among those attempts. Zeros at the end are left out.
+/// By node index: the lowest disk number that the node had in any of those attempts. If a node now reports another
+/// number, its disk has been replaced, and it has forgotten the attempts. Zeros at the end are left out.
 /// </param>
 /// <param name="IsForgotten">
 /// This node may not know of earlier primaries, because the group existed before this node got its disk, or before the
@@ -120,7 +134,10 @@ public sealed partial record GroupNamesTold(
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record UnheardRecord(NodeSet Nodes, bool HadEmptyDisk) : Record;
 
-/// <summary>The disk number of a store that was rolled back, which replaces its <see cref="Started.Store"/>.</summary>
+/// <summary>
+/// Gives this node's disk a new number after its store was rolled back, because a rollback forgets attempts just as a
+/// new disk does. The number overrides <see cref="Started.Store"/>, with which the disk was created.
+/// </summary>
 [Wire(19, 40), Since(FeatureLevel.NewDisks)]
 internal sealed partial record RenamedDiskRecord(ulong Disk) : Record;
 

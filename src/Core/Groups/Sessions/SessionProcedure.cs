@@ -31,6 +31,7 @@ internal sealed class SessionProcedure<THead, TMember>(
     {
         Invariant.That(Owns(call.Key) && state.Caller.Life > 0);
         var sessionCall = call.Data.Unpack<SessionCall>();
+        // The state machine also gets a call for which there is no room, together with that fact.
         var isFull = sessionCall.Step == SessionStep.Open && IsFullFor(state, call.Key);
         loadStateMachine(state, call.Key).Apply(sessionCall, isFull);
         return new StateResult(StateOutcome.Done, state.Revision);
@@ -49,7 +50,8 @@ internal sealed class SessionProcedure<THead, TMember>(
 
     /// <summary>
     /// Whether there is no room for another session under the key. The last entries are reserved for objects that exist
-    /// already, because a client must be able to join one and clear its stored value, which makes room again.
+    /// already, because a client must be able to join an object and clear its stored value, which makes room again. The
+    /// reserve is <c>SessionLimits.Programs</c>, the most clients that one object can have.
     /// </summary>
     private bool IsFullFor(StateEditor state, string key)
     {
@@ -65,7 +67,8 @@ internal sealed class SessionProcedure<THead, TMember>(
         return call.Step switch
         {
             SessionStep.Open or SessionStep.Act => isValidCall(call),
-            // The end of a timer must name the revision that set the timer.
+            // These steps end a wait, for a timer or for lost nodes to be off. About is the revision that began the
+            // wait, so it must be set.
             SessionStep.Overdue or SessionStep.NodesOff => call.About > 0,
             _ => true,
         };

@@ -8,12 +8,12 @@ namespace Ocf.Groups;
 /// writes the changes back.
 /// </summary>
 /// <remarks>
-/// The object's head is the entry under its key. Each client that has joined has a session, also called a member, with
-/// an entry below that key. A session is open while its client is there, and closed once the client has left or died.
-/// A closed session stays until the subclass removes it.
+/// The object's head is the entry under its key. Each client that has joined has a session, with an entry below that
+/// key. In this class "member" means such a session, and not a node. A session is open while its client is there, and
+/// closed once the client has left or died. A closed session stays until the subclass removes it.
 /// <para>
-/// This folder holds what barriers, voting groups and queues share inside the replicated state. <c>SessionProcedure</c>
-/// passes each call to the instance of this class for its object, which has a <c>Session</c> for each client.
+/// This folder holds what barriers, voting groups and queues share. <c>SessionProcedure</c> receives each call, and
+/// passes it to the instance of this class for the object that the call names.
 /// </para>
 /// </remarks>
 /// <typeparam name="THead">The state stored for the object as a whole.</typeparam>
@@ -44,7 +44,8 @@ internal abstract class SessionStateMachine<THead, TMember>(StateEditor state, s
     public void Apply(SessionCall call, bool isFull)
     {
         Invariant.That((call.Step == SessionStep.Open) == (call.Session == 0));
-        // A call names its session by the number of the command that opened it, from the same node and incarnation.
+        // call.Session is the number of the command that opened the session. That command came from the same node and
+        // incarnation as this one, so replacing the number gives the call that identifies the session.
         var openingCall = state.Caller with { Number = call.Session };
         if (call.Step != SessionStep.Open)
         {
@@ -119,7 +120,9 @@ internal abstract class SessionStateMachine<THead, TMember>(StateEditor state, s
     {
     }
 
-    /// <summary>Applies the rules to the changed state. Called after each command.</summary>
+    /// <summary>
+    /// Lets the subclass act on the changed state, such as by releasing a barrier. Called after each command.
+    /// </summary>
     protected abstract void ApplyRules();
 
     /// <summary>Adds a session for the client whose command is being applied.</summary>
@@ -204,7 +207,7 @@ internal abstract class SessionStateMachine<THead, TMember>(StateEditor state, s
     protected void Save()
     {
         ApplyRules();
-        // The rules must remove closed members with the last open one, because no later command would.
+        // ApplyRules must remove all closed sessions once no open one is left, because no later command would come.
         Invariant.That(Members.Count == 0 || Members.Exists(member => member.IsOpen));
         foreach (var member in Members)
         {

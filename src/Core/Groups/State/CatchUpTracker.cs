@@ -23,7 +23,8 @@ internal sealed record StateCurrent(ViewId View, bool HaveJoinersCaughtUp) : Eve
 /// Once it is current it sends an empty command as a marker. A node's commands are applied in order, so any node that
 /// has applied the marker has applied those commands too.
 /// <para>
-/// A log term is the packed id of a view, and a member's <c>Born</c> is the epoch of the view in which it joined.
+/// A log term is the packed id of a view, and a member's <c>Born</c> is the epoch of the view in which it joined. The
+/// state is "current" once it includes everything that was committed before the view.
 /// </para>
 /// </remarks>
 internal sealed class CatchUpTracker(NodeId self, ReplicatedLog log, StateMachine machine, PendingRequests requests)
@@ -72,6 +73,7 @@ internal sealed class CatchUpTracker(NodeId self, ReplicatedLog log, StateMachin
     /// <summary>Stops waiting for a joiner if the applied entry is its marker, which is an empty command.</summary>
     public void OnApplied(LogEntry entry)
     {
+        // Caller.Node is the node that submitted the command.
         if (entry is not { Caller.Node: var node, Command.Actions.Count: 0 }) return;
         var isAwaitedMarker = _joiners.Contains(node) && entry.At.Term >= _joinTerms[node.Index];
         if (isAwaitedMarker) _joiners -= node;
@@ -114,14 +116,17 @@ internal sealed class CatchUpTracker(NodeId self, ReplicatedLog log, StateMachin
     {
         var isNewInView = member.Born == view.Id.Epoch;
 
-        // A member that is not new is a joiner only if it shared the previous view with this node, without quorum.
+        // A member that is not new is a joiner only if it shared the previous view with this node, without quorum. This
+        // node knows that only if it is not new in the view itself.
         if (!isNewInView) return !_isQuorate && view.BornOf(self) < view.Id.Epoch;
 
-        // A new member is normally a joiner, with one exception. A member that cannot lead the log, as with a slow
-        // disk, counts as new in every view although it was never away. A failover must not wait for its marker, so
-        // this node skips a peer that was in the previous, quorate view with the same incarnation. The member itself
-        // cannot tell this case from an absence, so it always sends a marker.
+        // A new member is normally a joiner. The exception is a member that cannot lead the log, as with a slow disk,
+        // which counts as new in every view although it was never away. A node cannot recognize that case in itself, so
+        // it always sends its own marker.
         if (member.Node == self) return true;
+
+        // A peer is such a member if it was in the previous, quorate view with the same incarnation. A failover must
+        // not wait for its marker.
         var wasInPreviousQuorateView = _isQuorate && _view?.IncarnationOf(member.Node) == member.Incarnation;
         return !wasInPreviousQuorateView;
     }

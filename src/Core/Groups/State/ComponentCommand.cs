@@ -10,7 +10,8 @@ namespace Ocf.Groups;
 public sealed record ComponentCommand(StateCommand Command, object? Purpose = null, string? LooksAt = null) : Event
 {
     /// <summary>
-    /// The view whose log leader alone may receive the command. The default lets any later leader receive it too.
+    /// If set, only the leader of the replicated log in this view may receive the command. By default, the leader of
+    /// any later view may receive it too.
     /// </summary>
     public ViewId OnlyIn { get; init; }
 }

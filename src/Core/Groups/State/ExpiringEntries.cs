@@ -11,8 +11,9 @@ namespace Ocf.Groups;
 /// continue with its own. The leader submits <c>Age</c> actions, which either store an entry's remaining time in the
 /// log (a checkpoint) or remove the expired entry.
 /// <para>
-/// An entry that belongs to a procedure, such as a queue, can have a timer instead
-/// (<see cref="StateProcedure.GetTimeout"/>). It has no checkpoints, and its expiry calls the procedure.
+/// Some entries belong to a state procedure: code in the state machine that implements a service, such as a queue. Such
+/// an entry can have a timer instead of a time to live (<see cref="StateProcedure.GetTimeout"/>). It has no
+/// checkpoints, and its expiry calls the procedure.
 /// </para>
 /// </remarks>
 internal sealed class ExpiringEntries(StateMachine machine, PendingRequests requests)
@@ -36,6 +37,7 @@ internal sealed class ExpiringEntries(StateMachine machine, PendingRequests requ
     // When the timer fires; null if none is set.
     private Instant? _timerDeadline;
 
+    /// <summary>Whether the timer has been superseded by one with another deadline.</summary>
     public bool IsStale(ExpiryDue due) => due.At != _timerDeadline;
 
     public void OnTimer(ExpiryDue due)
@@ -71,7 +73,8 @@ internal sealed class ExpiringEntries(StateMachine machine, PendingRequests requ
     {
         if (_byDueTime.Count == 0) return;
 
-        // Only the leader acts. The third part of Leader is null on any other node.
+        // Only the leader acts. Leader is a tuple that begins with the current view, and whose last item is non-null
+        // only on the leader itself.
         if (requests.Leader is not (var view, _, not null)) return;
         if (requests.IsPending(_lastCommandNumber)) return;
         var nextDue = new Instant(_byDueTime.Keys.First().Due);
@@ -116,9 +119,11 @@ internal sealed class ExpiringEntries(StateMachine machine, PendingRequests requ
 
         // A checkpoint leaves the entry's revision unchanged, and must not extend the countdown that is running.
         if (previous?.Revision == entry.Changed && previous.ExpiresAt < expiresAt) expiresAt = previous.ExpiresAt;
-        var nextCheckpointTicks =
-            now.Ticks
-                + Math.Clamp((expiresAt - now).Ticks / 10, MinCheckpointIntervalTicks, MaxCheckpointIntervalTicks);
+
+        // The countdown is next due at its expiry or, for a time to live, at the next checkpoint if that comes first.
+        var checkpointIntervalTicks =
+            Math.Clamp((expiresAt - now).Ticks / 10, MinCheckpointIntervalTicks, MaxCheckpointIntervalTicks);
+        var nextCheckpointTicks = now.Ticks + checkpointIntervalTicks;
         var due = owningProcedure is null ? Math.Min(expiresAt.Ticks, nextCheckpointTicks) : expiresAt.Ticks;
         _lastSequenceNumber++;
         var countdown = new Countdown(

@@ -8,9 +8,14 @@ namespace Ocf.Groups;
 /// state. A session either receives every result in log order, or ends as lost. It never continues after a missed one.
 /// </summary>
 /// <remarks>
-/// A client opens a session with one call, which stays open, and makes each request in it with a further call. Both
-/// become commands in the log, as do the session's other steps: cancelling, leaving, and the expiry of its timer. When
-/// a command is applied, the procedure produces notices, from which this class answers the clients.
+/// A procedure is code that runs inside the replicated state machine, such as the logic of a barrier. A session works
+/// as follows:
+/// <list type="number">
+/// <item>A client opens it with one call, which stays open, and makes each request in it with a further call.</item>
+/// <item>This class submits each call to the log as a command. It does the same for the session's other steps, such as
+/// cancelling a request, leaving, and the expiry of the session's timer.</item>
+/// <item>When a command is applied, the procedure produces notices, from which this class answers the clients.</item>
+/// </list>
 /// <para>
 /// A request can end early in three ways:
 /// <list type="bullet">
@@ -124,6 +129,7 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
                     Invariant.That(call.IsSession);
                     call.TimerRevision = timer.Revision;
                     call.NodesAwaitedOff = timer.UntilOff;
+                    // A revision of zero only cancels the previous timer.
                     if (timer.Revision > 0) effects.After(timer.Delay, new SessionDue(number, timer.Revision));
                     ReportIfNodesOff(call, effects);
                     break;
@@ -160,8 +166,8 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
 
     /// <summary>
     /// Reports the watched nodes that have left the view. A node that the session has never seen in a view is not
-    /// reported, because it may still be booting. The report may be committed only in this view, because the node may
-    /// be back in the next one.
+    /// reported, because it may still be booting. The report is submitted with <c>onlyIn</c>, so that it cannot be
+    /// committed in a later view, in which the node may be back.
     /// </summary>
     public void ReportLostNodes(View view, Effects effects)
     {
@@ -174,6 +180,7 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
             var lost = call.SeenNodes - view.Nodes;
             if (lost.IsEmpty || call.LastReportedView == view.Id) continue;
             call.LastReportedView = view.Id;
+            // For this step, the "about" field carries the set of lost nodes.
             var report = new SessionCall(SessionStep.NodesLost, call.SessionCommandNumber, lost.Bits);
             requests.Submit(CreateCommand(call.Key, report), call: null, effects, onlyIn: view.Id);
         }
@@ -280,7 +287,7 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
     /// <param name="CommandNumber">
     /// The number that this node gave the call's command when it submitted it to the log.
     /// </param>
-    /// <param name="SessionCommandNumber">The same kind of number, for the command that opened the session.</param>
+    /// <param name="SessionCommandNumber">The number of the command that opened the call's session.</param>
     private sealed record OpenCall(
         ClientCall Call, string Key, ulong CommandNumber, ulong SessionCommandNumber, bool CanUndo)
     {

@@ -78,7 +78,7 @@ internal sealed class LocalState(ComponentContext context)
                 WriteNextBatch(effects);
                 return true;
             case LocalStateKept:
-                // The record is durable, so the next batch may be written.
+                // This node sent the message to itself after its last write, which is now durable.
                 _isWriting = false;
                 WriteNextBatch(effects);
                 return true;
@@ -112,41 +112,54 @@ internal sealed class LocalState(ComponentContext context)
     private void WriteNextBatch(Effects effects)
     {
         if (_isWriting || _waitingChanges.Count == 0) return;
-        // Below this protocol level, an earlier release may still need to read the store, and cannot read the record.
+        // FindRefusal admits no change below this protocol level, because a node of an earlier release may then still
+        // need to read the store, and cannot read a LocalRecord.
         Invariant.That(_level >= FeatureLevel.ReplicatedState, _level);
+
+        // Limit the batch, so that all its results fit into the record, which keeps only the last MaxResults.
+        var changes = _waitingChanges.GetRange(0, Math.Min(_waitingChanges.Count, MaxResults / 2));
+        _waitingChanges.RemoveRange(0, changes.Count);
+
         // The answers must wait until the write is durable, and the host delays only the effects that follow a write.
         // But the write needs the results of the changes. So collect the answers first, and emit them after the write.
         var deferredAnswers = new Effects();
-        // Limit the batch, so that the record, which keeps only the last MaxResults results, has all those of the
-        // batch.
-        var changes = _waitingChanges.GetRange(0, Math.Min(_waitingChanges.Count, MaxResults / 2));
-        _waitingChanges.RemoveRange(0, changes.Count);
         foreach (var change in changes)
         {
             var result = Apply(change.ToCommand(), deferredAnswers);
             deferredAnswers.Answer(change.Call, new StateChanged(result));
         }
         Invariant.That(deferredAnswers.Count >= changes.Count, deferredAnswers.Count, changes.Count);
+        // This sends some watches an empty answer, so that their clients can resume after a restart of the node.
         Readers.PrepareForSnapshot(keepsRemovals: false, deferredAnswers);
+
+        WriteSnapshot(effects);
+        EmitAnswers(deferredAnswers, effects);
+
+        // The host delivers this message only once the record is durable.
+        effects.Send(context.Self, new LocalStateKept());
+        _isWriting = true;
+    }
+
+    /// <summary>Writes the whole state. The snapshot's chunks are merged, so that the state fits one record.</summary>
+    private void WriteSnapshot(Effects effects)
+    {
         var (head, chunks) = Machine.CreateSnapshot();
         Invariant.That(Machine.Bytes <= StateLimits.LocalTotal, Machine.Bytes);
-
-        // Merge the snapshot's chunks, so that the state fits one record.
         var mergedChunk = new StatePiece(
             [.. chunks.SelectMany(chunk => chunk.Entries)],
             [.. chunks.SelectMany(chunk => chunk.Results).TakeLast(MaxResults)],
             chunks.Select(chunk => chunk.Sessions).OfType<SessionPiece>().SingleOrDefault());
         effects.Write(new LocalRecord(head with { Pieces = 1 }, mergedChunk));
+    }
+
+    private static void EmitAnswers(Effects deferredAnswers, Effects effects)
+    {
         for (var i = 0; i < deferredAnswers.Count; i++)
         {
             Invariant.That(deferredAnswers[i].Kind == EffectKind.Answer, deferredAnswers[i].Kind);
             var answered = (Answered)deferredAnswers[i].Event;
             effects.Answer(answered.Call, answered.Answer, answered.IsLast);
         }
-
-        // The host delivers this message only once the record is durable.
-        effects.Send(context.Self, new LocalStateKept());
-        _isWriting = true;
     }
 
     /// <summary>Applies one change in memory. A retry of an earlier change only gets that change's result.</summary>

@@ -9,8 +9,10 @@ namespace Ocf.Groups;
 /// </summary>
 /// <remarks>
 /// A message is invalid if its sender is certainly at fault, and inconsistent if it only contradicts this node's state.
-/// An entry's term is the packed id of a view. Its caller is the request that it came from, whose <c>Life</c> is the
-/// incarnation of the requesting node.
+/// <para>
+/// A log point (<c>At</c>) is an entry's position and term. The term is the packed id of the view in which the entry
+/// was written. An entry's <c>Caller</c> identifies the request that the entry came from.
+/// </para>
 /// </remarks>
 internal sealed class LogMessageValidator(
     NodeId self, LogMember logMember, ReplicatedLog log, StateMachine machine, PendingRequests requests)
@@ -33,27 +35,32 @@ internal sealed class LogMessageValidator(
 
     private static ViewId GetViewId(Message message) => message switch
     {
-        EntriesGiven given => given.View,
-        EntriesKept kept => kept.View,
-        CommitAdvanced advanced => advanced.View,
-        CommandGiven given => given.View,
-        NewestWanted wanted => wanted.View,
-        NewestIs newest => newest.View,
+        EntriesGiven batch => batch.View,
+        EntriesKept acknowledgement => acknowledgement.View,
+        CommitAdvanced commit => commit.View,
+        CommandGiven forwardedCommand => forwardedCommand.View,
+        NewestWanted request => request.View,
+        NewestIs reply => reply.View,
         LogReport report => report.View,
-        LogLed led => led.View,
-        SnapshotOffered offered => offered.View,
-        PieceWanted wanted => wanted.View,
-        PieceGiven given => given.View,
+        LogLed leaderAnnouncement => leaderAnnouncement.View,
+        SnapshotOffered offer => offer.View,
+        PieceWanted chunkRequest => chunkRequest.View,
+        PieceGiven chunk => chunk.View,
         _ => ViewId.None,
     };
 
     /// <summary>Checks the properties of a message whose violation can only be the sender's fault.</summary>
     private bool IsWellFormed(NodeId from, Message message, View view) => message switch
     {
-        EntriesGiven given => given.Entries.All(entry => IsWellFormed(entry, view)),
-        EntriesKept kept => logMember.LocalLeader is not { } leader || leader.IsPlausibleAcknowledgement(kept),
-        CommandGiven given => CommandValidator.IsValid(given.Command, hasCaller: true, machine),
-        LogLed led => from == view.Coordinator && view.Contains(led.Leader),
+        EntriesGiven batch => batch.Entries.All(entry => IsWellFormed(entry, view)),
+
+        // A follower acknowledges the entries that it has stored. Only the leader can check that.
+        EntriesKept acknowledgement =>
+            logMember.LocalLeader is not { } leader || leader.IsPlausibleAcknowledgement(acknowledgement),
+        CommandGiven forwardedCommand => CommandValidator.IsValid(forwardedCommand.Command, hasCaller: true, machine),
+
+        // Only the coordinator names the log's leader, which must be a member.
+        LogLed announcement => from == view.Coordinator && view.Contains(announcement.Leader),
         _ => true,
     };
 
@@ -82,7 +89,11 @@ internal sealed class LogMessageValidator(
         // A newly committed point must be in this node's log.
         CommitAdvanced { At: var at } =>
             from == logMember.Leader && (at.Position <= logMember.CommitIndex || log.Contains(at)),
+
+        // A chunk of a snapshot.
         PieceGiven => from == logMember.Leader,
+
+        // The leader's reply to this node's numbered request for the newest position.
         NewestIs newest => from == logMember.Leader && requests.HasIssuedNumber(newest.Number),
         _ => true,
     };
@@ -97,7 +108,7 @@ internal sealed class LogMessageValidator(
     /// <summary>Whether the sender is the known leader, or no leader is known yet.</summary>
     private bool CanBeLeader(NodeId from) => logMember.Leader is null || from == logMember.Leader;
 
-    /// <summary>Returns false if the caller is this node's own incarnation, which never sent that request.</summary>
+    /// <summary>Returns false if the caller names a request of this incarnation that was never sent.</summary>
     private bool IsPlausibleCaller(ProgramCall? caller)
     {
         if (caller is not { } call) return true;

@@ -24,8 +24,8 @@ public sealed record DecisionsWanted(ViewId View) : Event;
 /// been confirmed to the operator.
 /// </summary>
 /// <remarks>
-/// The log alone shows what these entries will be, because their commands have no conditions and are accepted even when
-/// the state is full. No client can write them.
+/// Each operator command sets or removes entries of the replicated state. The log alone shows what these entries will
+/// be, because such a command has no conditions and is accepted even when the state is full. No client can write them.
 /// </remarks>
 internal sealed class OperatorCommandReporter(ReplicatedLog log, StateMachine machine)
 {
@@ -36,6 +36,8 @@ internal sealed class OperatorCommandReporter(ReplicatedLog log, StateMachine ma
 
     // The position of the last operator command that was not applied yet when the log was read; zero if there was none.
     private ulong _lastUnappliedPosition;
+
+    // The view that the last DecisionsWanted named.
     private ViewId _requestedInView;
     private bool _isReportRequested;
 
@@ -61,8 +63,9 @@ internal sealed class OperatorCommandReporter(ReplicatedLog log, StateMachine ma
         var isCommitted = _lastUnappliedPosition <= machine.LastApplied.Position;
         var areEntriesUnchanged =
             ReferenceEquals(entries, _lastReport.Entries) || entries.SequenceEqual(_lastReport.Entries);
+        // Completeness and commitment are worth a report of their own only while the log is complete.
         var hasProgressed = completeInView != ViewId.None
-            && (completeInView, isCommitted) != (_lastReport.WholeIn, _lastReport.IsAgreed);
+            && (completeInView != _lastReport.WholeIn || isCommitted != _lastReport.IsAgreed);
         if (areEntriesUnchanged && !hasProgressed && !_isReportRequested) return;
         _isReportRequested = false;
         _lastReport = new DecisionsLogged(entries, completeInView, isCommitted);
@@ -96,6 +99,7 @@ internal sealed class OperatorCommandReporter(ReplicatedLog log, StateMachine ma
         for (var position = machine.LastApplied.Position + 1; position <= log.Last.Position; position++)
         {
             if (log[position].Command is not { IsOperatorCommand: true } command) continue;
+            // An operator command has no conditions and no idempotency key (Once), so nothing can refuse it.
             Invariant.That(command is { Conditions.Count: 0, Once: "" }, command.Conditions.Count, command.Once.Length);
             _lastUnappliedPosition = position;
             foreach (var action in command.Actions)

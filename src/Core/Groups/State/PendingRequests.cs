@@ -82,6 +82,7 @@ internal sealed class PendingRequests(NodeId self, StateMachine machine)
         if (timeout < TimeSpan.Zero || timeout > ChangeState.MaxPatience) refusal = StateOutcome.Invalid;
 
         // A client may not use an idempotency key (Once) with the cluster's prefix, which is reserved for components.
+        // A request from a component has no call.
         var usesReservedKey = call is not null && ClusterEntry.IsMeant(command.Once);
         if (usesReservedKey) refusal = StateOutcome.Invalid;
         if (refusal is { } refused)
@@ -104,7 +105,8 @@ internal sealed class PendingRequests(NodeId self, StateMachine machine)
         Invariant.That(read.IsNewest || read.After > 0, read.After);
         _lastNumber++;
 
-        // A read of the newest state gets its position from the leader. Any other names the revision that it needs.
+        // A read of the newest state waits for the leader to name a position. Any other read names the revision that
+        // it needs in After. A revision is a position in the log.
         _reads.Add(_lastNumber, new PendingRead(read) { RequiredPosition = read.IsNewest ? null : read.After });
         RequestReadIndex(effects);
     }
@@ -172,7 +174,7 @@ internal sealed class PendingRequests(NodeId self, StateMachine machine)
         Invariant.That(command.IsSent, number, _lastSentNumber);
         if (command.Call is { } call) effects.Answer(call, new StateChanged(result));
 
-        // Removing this command has moved the first queued one, if any, into the last place of the window.
+        // If the window is still full, removing this command has moved an unsent command into its last slot.
         if (_commands.Count < SendWindow) return;
         var next = _commands.ElementAt(SendWindow - 1);
         Submit(next.Key, next.Value, effects);
@@ -208,7 +210,8 @@ internal sealed class PendingRequests(NodeId self, StateMachine machine)
         {
             if (action.Key == "") return StateOutcome.Invalid;
 
-            // A key that a procedure owns accepts only calls, and no other key accepts them.
+            // A procedure is logic that runs inside the replicated state, and owns some keys. Such a key accepts only
+            // actions that call the procedure, and no other key accepts such actions.
             var hasOwner = machine.FindOwner(action.Key) is not null;
             if (action.IsCall != hasOwner) return StateOutcome.Invalid;
             if (ClusterEntry.IsOperatorCommandKey(action.Key) || LocalState.IsLocalKey(action.Key))
@@ -219,7 +222,7 @@ internal sealed class PendingRequests(NodeId self, StateMachine machine)
 
     /// <summary>Queues a command, and sends it to the leader if the window has room.</summary>
     /// <param name="call">The client that waits for its result; null if none does.</param>
-    /// <param name="onlyIn">See <see cref="ComponentCommand.OnlyIn"/>.</param>
+    /// <param name="onlyIn">The only view in which the command may take effect; by default any view.</param>
     /// <returns>The number assigned to the command.</returns>
     public ulong Submit(StateCommand command, ClientCall? call, Effects effects, ViewId onlyIn = default)
     {

@@ -16,10 +16,14 @@ namespace Ocf.Groups;
 /// is in one view at a time, so no election is needed: the coordinator collects the end of each member's log and names
 /// the leader. A view without quorum commits nothing.
 /// <para>
-/// This folder connects the replicated state to a node's clients and components; its subfolders have the log and the
-/// state machine. <c>PendingRequests</c> sends commands to the leader, <c>StateReaders</c> serves reads and watches,
-/// and <c>StateHolds</c> tracks held entries. <c>StateNotifier</c> notifies other components, and <c>CatchUpTracker</c>
-/// decides when this copy is current. <c>LocalState</c> keeps the entries that are not replicated.
+/// A change passes through these steps:
+/// <list type="number">
+/// <item>A local client submits a command, which <c>PendingRequests</c> sends to the leader.</item>
+/// <item>The leader appends the command to its log, replicates it to the other members, and commits it.</item>
+/// <item>On each member, <c>Advance</c> applies the committed command to the state machine.</item>
+/// <item>The client gets its answer, and watching clients and other components learn of the change.</item>
+/// </list>
+/// A <i>watch</i> is a read that goes on reporting changes. A <i>hold</i> is a client's exclusive possession of a key.
 /// </para>
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -39,6 +43,9 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
 
     // Decides whether this partition may commit. Half of a two-node cluster may do so only once its peer is known off.
     private readonly Authority _authority;
+
+    // This node's role in the log protocol. Its View is null without quorum, and its LocalLeader is null unless this
+    // node leads.
     private readonly LogMember _logMember;
     private readonly PendingRequests _requests;
 
@@ -52,7 +59,11 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
     private readonly LocalSessions _sessions;
     private readonly StateEditor _editor;
     private readonly OperatorCommandReporter _operatorCommands;
+
+    // The entries that belong to this node alone, and are not replicated.
     private readonly LocalState _localState;
+
+    // Decides when this node's copy of the state is current.
     private readonly CatchUpTracker _catchUp;
     private readonly LogMessageValidator _validator;
     private readonly StateNotifier _notifier;
@@ -63,7 +74,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
     // The highest protocol level seen. No later view of this node has a lower one.
     private int _level;
 
-    // Set when entries may be held by the clients of lost nodes. The leader then releases those that it can.
+    // Set when clients on lost nodes may still hold keys. The leader then releases the keys that are safe to release.
     private bool _mustCheckLostHolders;
 
     // Quorum is not decided yet, because a witness has still to answer.
@@ -162,7 +173,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
     /// <summary>The log of this node, for a backup.</summary>
     internal (StateSnapshot Snapshot, IReadOnlyList<LogEntry> Entries) Log => (_log.Snapshot, _log.Entries);
 
-    /// <summary>The most client sessions that the state keeps; zero if the protocol level has none.</summary>
+    /// <summary>The maximum number of client sessions; zero if the protocol level does not support them.</summary>
     private int MaxSessions => _level < FeatureLevel.ClientSessions ? 0 : _node.Configuration.Properties.ClientSessions;
 
     /// <summary>Whether a timer is obsolete, because what it waits for has ended.</summary>
@@ -420,8 +431,9 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
     /// </summary>
     private void Advance(Effects effects)
     {
-        // After a takeover or in a new generation, a new leader skips revisions so that fencing tokens keep growing.
-        // It does so by replacing the state with a snapshot.
+        // After a takeover (a surviving node continues without part of the history) or in a new generation, the new
+        // leader skips a range of revisions, so that fencing tokens keep growing. It does so by replacing the state
+        // with a snapshot.
         var isStateReplaced = _logMember.TryStartLeadingAfterGap(_editor, effects);
         if (isStateReplaced) OnStateReplaced(effects);
         var view = _logMember.View?.Id ?? ViewId.None;
@@ -492,8 +504,8 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
     /// <summary>Applies one committed entry to the state machine, and lets every part react to the result.</summary>
     private void Apply(LogEntry entry, Effects effects)
     {
-        // The same request twice in a row shows that a faulty leader has accepted it twice. Report that, but apply the
-        // duplicate: it is committed, so every other member applies it too.
+        // If the entry has the same request id as the last one applied for its node, a faulty leader has accepted the
+        // request twice. Report the leader, but apply the duplicate: it is committed, so all other members apply it.
         if (entry.Caller is { } entryCaller && entryCaller == _machine.GetLastRequest(entryCaller.Node))
             effects.ReportInconsistent(
                 _logMember.Leader ?? _self,

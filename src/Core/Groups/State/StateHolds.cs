@@ -8,10 +8,17 @@ namespace Ocf.Groups;
 /// report is derived from the replicated state alone: whether the request is the entry's holder or one of its waiters.
 /// </summary>
 /// <remarks>
-/// A "hold" is a client's request that keeps an entry in existence for as long as the request lasts. An exclusive hold
-/// has one holder and a queue of waiters, and needs this node's lease, which <c>Tenure</c> tracks. A semaphore is built
-/// from holds: each client holds an exclusive entry of its own, which is called its "place" in the semaphore's queue.
-/// If the semaphore's limit is N, the clients with the N oldest places have the permits.
+/// A "hold" is a client's request that keeps an entry in existence for as long as the request lasts. Its life is:
+/// <list type="number">
+/// <item><c>Begin</c> submits a command to the replicated log. The command's number identifies the hold.</item>
+/// <item><see cref="OnApplied"/> tells the client that it holds the entry, or that it waits for it.</item>
+/// <item>When the client ends its call, another command releases the entry.</item>
+/// </list>
+/// An exclusive hold has one holder and a queue of waiters, and needs this node's lease, which <c>Tenure</c> tracks.
+/// <para>
+/// A semaphore is built from holds: each client holds an exclusive entry of its own, which is called its "place" in the
+/// semaphore's queue. If the semaphore's limit is N, the clients with the N oldest places have the permits.
+/// </para>
 /// </remarks>
 internal sealed class StateHolds(
     NodeId self, StateMachine machine, PendingRequests requests, Tenure tenure, Authority authority)
@@ -22,9 +29,9 @@ internal sealed class StateHolds(
     // Exclusive requests that wait until this node has a lease.
     private readonly List<HoldEntry> _deferredRequests = [];
 
-    // Caches the queue of the last semaphore checked, because all its waiters on this node are checked in a row. Place
-    // is the key that was looked up, At the point of the log at that time, and Line the result of GetQueueRevisions.
-    private (string Place, LogPoint At, ulong[] Line)? _cachedQueue;
+    // Caches the queue of the last semaphore checked, because all its waiters on this node are checked in a row. It has
+    // the key that was looked up, the last applied point of the log at that time, and the result of GetQueueRevisions.
+    private (string PlaceKey, LogPoint AppliedAt, ulong[] Revisions)? _cachedQueue;
 
     public int Count => _holds.Count + _deferredRequests.Count;
 
@@ -148,10 +155,11 @@ internal sealed class StateHolds(
     }
 
     /// <summary>
-    /// On the leader, proposes to release what the clients of lost nodes hold. <c>NodeLeft</c> releases non-exclusive
-    /// entries as soon as the node is out of the view. <c>NodeOver</c> releases everything, once the node's clients
-    /// have ended or know of their loss. Watchers see which of the two removed an entry, so a node that has not been
-    /// fenced gets <c>NodeLeft</c> first, and <c>NodeOver</c> in a second command.
+    /// On the leader of the replicated log, proposes to release what the clients of lost nodes hold. There are two
+    /// actions. <c>NodeLeft</c> releases only the non-exclusive entries, as soon as the node is out of the view.
+    /// <c>NodeOver</c> releases everything, once the node's ownership has ended: its clients have exited, or know that
+    /// they have lost their entries. Watchers see which action removed an entry, so a node that has not been fenced
+    /// gets <c>NodeLeft</c> first, and <c>NodeOver</c> in a second command.
     /// </summary>
     public void ReleaseLostHolders(LogLeader leader, View view, Effects effects)
     {
@@ -160,11 +168,11 @@ internal sealed class StateHolds(
         var secondCommandActions = new List<StateAction>();
         foreach (var (node, oldestIncarnation, newestIncarnation, isOnlyExclusive) in machine.GetHolders())
         {
-            // The incarnation is zero if the node is not in the view.
             var incarnation = view.IncarnationOf(node);
+            var isInView = incarnation > 0;
 
             // The action covers the earlier incarnations of a node in the view, and all incarnations of an absent one.
-            var lastEndedIncarnation = incarnation > 0 ? incarnation - 1 : newestIncarnation;
+            var lastEndedIncarnation = isInView ? incarnation - 1 : newestIncarnation;
             var nodeOverAction = new StateAction(StateActionKind.NodeOver, Node: node, Life: lastEndedIncarnation);
             var hasRestarted = incarnation > oldestIncarnation;
 
@@ -174,7 +182,7 @@ internal sealed class StateHolds(
             {
                 actions.Add(nodeOverAction);
             }
-            else if (incarnation == 0)
+            else if (!isInView)
             {
                 if (!isOnlyExclusive) actions.Add(nodeOverAction with { Kind = StateActionKind.NodeLeft });
                 if (tenure.HasOwnershipEnded(node)) secondCommandActions.Add(nodeOverAction);
@@ -199,7 +207,7 @@ internal sealed class StateHolds(
         }
 
         _cachedQueue = (placeKey, machine.LastApplied, HoldPermit.GetQueueRevisions(placeKey, machine));
-        return _cachedQueue.Value.Line;
+        return _cachedQueue.Value.Revisions;
     }
 
     private void BeginDeferred(Effects effects)

@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// Reports changed entries of a procedure whose component keeps a copy of them
-/// (<see cref="StateProcedure.IsMirrored"/>).
+/// Reports changed "mirrored" entries of the replicated state: those of which a component, such as the event service,
+/// keeps its own copy (<see cref="StateProcedure.IsMirrored"/>).
 /// </summary>
 /// <param name="IsWhole">The list is complete, and replaces all entries known before.</param>
 public sealed record MirroredEntriesChanged(
@@ -46,6 +46,7 @@ internal sealed class StateNotifier(StateMachine machine)
             RaiseMirroredChanges(written, removed, effects);
         }
 
+        // Of the other changes, only those of the cluster's internal entries are reported.
         List<ClusterEntry>? internalEntries = null;
         for (var i = 0; i < unmirroredCount; i++)
         {

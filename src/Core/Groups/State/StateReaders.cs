@@ -8,9 +8,13 @@ namespace Ocf.Groups;
 /// watch can resume from an earlier revision without receiving the whole state.
 /// </summary>
 /// <remarks>
-/// A watch names the revision that its client already knows (<c>After</c>). It resumes if all later changes that
-/// concern it are among the recent changes, and otherwise gets all its entries again. A removed entry leaves no trace
-/// in the state, so <c>RemovalMarks</c> summarize under which prefixes entries were removed, and at which revision.
+/// A watch is a read that stays open, and receives each later change to one key or to all keys with a prefix. It names
+/// the revision that its client already knows (<c>After</c>). The watch "resumes", and gets only what it has missed, if
+/// all that is among the recent changes. Otherwise it gets all its entries again.
+/// <para>
+/// A removed entry leaves no trace in the state. So <c>RemovalMarks</c> record under which prefixes entries were
+/// removed, and at which revision. They can prove that a watch has missed no removal before the recent changes.
+/// </para>
 /// </remarks>
 internal sealed class StateReaders(ComponentContext node, StateMachine machine)
 {
@@ -69,9 +73,9 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     }
 
     /// <summary>
-    /// Prepares the watches for a snapshot. After a restart, the snapshot is all the history that this node has, so a
-    /// client that knows only an old revision might be unable to resume. To prevent that, each such prefix watch gets
-    /// an empty answer now, which advances its client to the current revision.
+    /// Prepares the watches for a snapshot, which is all the history that this node has after a restart. If a watch has
+    /// seen no change for long, its client knows only an old revision, and might then be unable to resume. So such a
+    /// watch gets an empty answer now, which advances its client to the current revision.
     /// </summary>
     /// <returns>The removal marks to store in the snapshot; empty unless <paramref name="keepsRemovals"/>.</returns>
     public Payload PrepareForSnapshot(bool keepsRemovals, Effects effects)
@@ -82,8 +86,8 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
             // answer that the key was removed.
             if (!watch.Read.IsPrefix) continue;
 
-            // After a restart, the watch can resume from its last removal if the snapshot has removal marks, and
-            // otherwise only from the snapshot's revision.
+            // Find the oldest revision from which the watch could resume after a restart. With removal marks, this is
+            // the last removal under its prefix. Without them, it is the snapshot's own revision.
             var resumableFrom = keepsRemovals ? _allRemovals.GetLastRemovalRevision(watch.Read.Key) : _appliedRevision;
             if (watch.LastSentRevision >= resumableFrom) continue;
             watch.LastSentRevision = _appliedRevision;
@@ -280,6 +284,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     {
         if (!read.IsPrefix) return key == read.Key;
         if (!key.StartsWith(read.Key, StringComparison.Ordinal)) return false;
+        // Internal entries are those that the cluster keeps for itself. IsMeant tests for their reserved prefix.
         var isPrefixInternal = ClusterEntry.IsMeant(read.Key);
         var isKeyInternal = ClusterEntry.IsMeant(key);
         return isPrefixInternal || !isKeyInternal;

@@ -16,7 +16,8 @@ internal sealed class InDoubtTransactions
 
     /// <summary>
     /// The relevant entries of the replicated state, by key. A "commit" entry marks a transaction that one store has
-    /// yet to commit, and a "subordinate" entry one that has a superior. The size of the state limits their number.
+    /// yet to commit. A "subordinate" entry marks a transaction that has a superior coordinator. This dictionary needs
+    /// no limit of its own, because the size of the replicated state is limited.
     /// </summary>
     private readonly SortedDictionary<string, string> _entries = new(StringComparer.Ordinal);
 

@@ -28,7 +28,10 @@ public sealed partial record StoreTold(
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct StoreValue([Max(StoreLimits.Value)] string? Value, ulong Version);
 
-/// <summary>Asks the store to prepare a branch of a transaction, which guarantees that it can be committed.</summary>
+/// <summary>
+/// Asks the store to prepare a branch, which is the part of a transaction that concerns this store. This is the first
+/// phase of a two-phase commit: the store guarantees that a prepared branch can be committed.
+/// </summary>
 /// <param name="Branch">A unique name. Preparing a branch that is already prepared does nothing.</param>
 /// <param name="Reads">The entries that the client has read. The branch is refused if any has changed since.</param>
 /// <param name="IsAlone">No other store takes part, so the branch is committed at once, in one phase.</param>

@@ -9,8 +9,13 @@ namespace Ocf.Groups;
 /// </summary>
 /// <remarks>
 /// A branch is the part of a transaction that runs in one store. On disk, each entry and each branch is one record,
-/// whose numeric key is called its slot. A branch's record has version zero while it is prepared. Writing it with a
-/// version commits the branch; then its writes are applied to the entries, and the record is deleted.
+/// whose numeric key is called its slot. A branch passes through these steps:
+/// <list type="number">
+/// <item><see cref="Prepare"/> writes its record with version zero, and locks its keys.</item>
+/// <item><see cref="End"/> commits it, by writing the record again with a version.</item>
+/// <item>Its writes are applied to the entries, and its record is deleted.</item>
+/// </list>
+/// If a transaction has only one branch, <see cref="Prepare"/> does all this at once, which is a one-phase commit.
 /// <para>
 /// At some moment all branches of a transaction are prepared together, and all its reads are then valid in all stores.
 /// So transactions across several stores are serialisable too, in the order of these moments. For this reason a

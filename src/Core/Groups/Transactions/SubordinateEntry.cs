@@ -1,6 +1,9 @@
 namespace Ocf.Groups;
 
-/// <summary>The replicated entry of a transaction that waits for a superior coordinator.</summary>
+/// <summary>
+/// The replicated entry of a subordinate transaction. Such a transaction is only prepared in this cluster, and an
+/// outside transaction coordinator, its superior, decides whether it commits.
+/// </summary>
 /// <param name="Name">The name of the transaction in this cluster.</param>
 /// <param name="Text">The description that its client gave.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]

@@ -3,7 +3,9 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// Identifies the branch of an outer (superior) transaction that a transaction of this cluster carries out.
+/// Identifies the branch of an outer transaction that a transaction of this cluster carries out. The outer transaction
+/// is run by an external transaction manager, the "superior" coordinator. This cluster's transaction is its
+/// "subordinate": once prepared, it waits for the superior to decide whether it commits.
 /// </summary>
 /// <param name="Participant">What the superior coordinator calls this cluster. No other superior uses the name.</param>
 [Wire]
@@ -12,11 +14,12 @@ public sealed partial record SuperiorBranch(
 
 /// <summary>
 /// Delivers a superior coordinator's decision about a prepared transaction (paper 4.3.6), from a client on any node.
-/// The outcome is <see cref="TransactionOutcome.Mixed"/> if an administrator has already decided the opposite. A
-/// transaction that is not prepared has already received the same decision, or was rolled back.
+/// The outcome is <see cref="TransactionOutcome.Mixed"/> if an administrator has already decided the opposite. If the
+/// transaction is not in the prepared state, it has already received the same decision, or was rolled back.
 /// </summary>
 /// <param name="IsHeuristic">
-/// An administrator decides, because the superior does not. The transaction must be prepared.
+/// True if an administrator forces the decision, because the superior does not send one. This is allowed only for a
+/// prepared transaction.
 /// </param>
 [Wire(14, 20), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]

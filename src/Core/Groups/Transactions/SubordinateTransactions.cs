@@ -47,9 +47,9 @@ internal static class SubordinateTransactions
 
     /// <summary>
     /// Applies a decision of the superior or an administrator, given the transaction entries that the previous command
-    /// has read (<c>done.Seen</c>). Answers the client if the state already reflects an outcome. Otherwise submits a
-    /// change that is conditional on the entry's revision, and is called again with the result. That repeats at most
-    /// three times, because an entry changes no more often.
+    /// has read (<c>previousCommand.Seen</c>). Answers the client if the state already reflects an outcome. Otherwise
+    /// submits a change that is conditional on the entry's revision, and is called again with the result. That repeats
+    /// at most three times, because an entry changes no more often.
     /// </summary>
     public static void ApplyDecision(DecideSubordinate request, ComponentCommandDone previousCommand, Effects effects)
     {

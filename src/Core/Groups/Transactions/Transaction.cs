@@ -19,7 +19,8 @@ namespace Ocf.Groups;
 /// <item><c>Over</c>: the client commits or rolls back the branches, and reports that.</item>
 /// </list>
 /// If a store has ended a branch against the order (<c>Contradicted</c>), the outcome is <c>Mixed</c>, which X/Open
-/// calls a heuristic outcome.
+/// calls a heuristic outcome. A transaction may itself be a branch of an outer transaction, its "superior". It then
+/// only prepares its branches, and the superior makes the final decision.
 /// </remarks>
 /// <param name="number">Identifies the transaction within this incarnation of the node.</param>
 /// <param name="name">The transaction's name in the replicated state.</param>
@@ -40,8 +41,7 @@ internal sealed class Transaction(ulong number, BeginTransaction beginRequest, s
     // The client's report that is not answered yet; null if there is none.
     private ClientCall? _pendingReportCall;
 
-    // The branch of an outer transaction that this one carries out, whose coordinator then has the final decision; null
-    // for an ordinary transaction.
+    // The superior's branch that this transaction carries out; null if there is no superior.
     private SuperiorBranch? _superior;
 
     public TransactionPhase Phase { get; private set; }

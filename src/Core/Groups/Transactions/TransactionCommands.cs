@@ -6,6 +6,16 @@ namespace Ocf.Groups;
 /// Builds the commands that the transaction monitor submits to the replicated state. A branch is a transaction's work
 /// in one store. The domain is a name that distinguishes this cluster's branches from others in the same store.
 /// </summary>
+/// <remarks>
+/// A transaction's progress is stored as entries of the replicated state:
+/// <list type="number">
+/// <item>Beginning it creates its open entry.</item>
+/// <item>The decision to commit replaces the open entry with one commit entry for each branch. An abort only removes
+/// the open entry.</item>
+/// <item>Each commit entry is removed once the store has finished that branch.</item>
+/// </list>
+/// The third argument of a <see cref="ComponentCommand"/> is the key of the entries to read back with its result.
+/// </remarks>
 internal static class TransactionCommands
 {
     /// <summary>
@@ -44,13 +54,15 @@ internal static class TransactionCommands
         var actions = commitEntryWrites.Prepend(new StateAction(StateActionKind.Remove, openKey)).ToList();
         if (superior is not null)
         {
-            // The subordinate entry suspends the decision until the outer coordinator decides. It must not exist yet.
+            // Also create the subordinate entry, which suspends the decision until the outer coordinator decides.
+            // Revision zero demands that the entry does not exist yet.
             var key = TransactionEntries.GetSubordinateKey(superior.Participant, superior.Branch);
             var entry = new SubordinateEntry(SubordinateState.Prepared, name, text);
             conditions.Add(new StateCondition(key, Revision: 0));
             actions.Add(new StateAction(StateActionKind.Set, key, entry.Value));
         }
 
+        // The client may name a voting group that must have quorum for the decision to take effect.
         var quorumGroupKey = beginRequest.QuorumOf == "" ? "" : GroupVoting.Prefix + beginRequest.QuorumOf;
 
         // The open entry's key also serves as the command's idempotency key.

@@ -31,7 +31,10 @@ public static class TransactionEntries
     /// </summary>
     public const string ContradictedPrefix = Prefix + "contradicted/";
 
-    /// <summary>The key prefix of branches of superior transactions (<see cref="SubordinateEntry"/>).</summary>
+    /// <summary>
+    /// The key prefix of branches whose outcome an outer ("superior") transaction decides. See
+    /// <see cref="SubordinateEntry"/>.
+    /// </summary>
     public const string SubordinatePrefix = Prefix + "subordinate/";
 
     /// <summary>The separator between the id of a transaction and the suffix that identifies a branch.</summary>

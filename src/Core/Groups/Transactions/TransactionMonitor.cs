@@ -187,6 +187,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
     {
         Invariant.That(_incarnation > 0);
         var isTimeoutValid = begin.Patience > TimeSpan.Zero && begin.Patience <= BeginTransaction.MaxPatience;
+        // QuorumOf names a voting group that must have quorum when the transaction is decided.
         var isGroupNameValid = !begin.QuorumOf.Contains(StateTopic.Separator);
         var isValid = isTimeoutValid && isGroupNameValid;
         if (!isValid || !_acceptsRequests || _transactions.Count >= MaxTransactions)
@@ -203,15 +204,15 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
     }
 
     /// <summary>
-    /// Continues the work for which a command was submitted. <c>Purpose</c> is the tag or client request that was
-    /// attached to the command, and <c>Seen</c> has the entries that the command asked to read. A command that begins a
-    /// transaction or names the domain reads the domain's entry.
+    /// Continues the work for which a command was submitted to the replicated state. <c>Purpose</c> is the tag or
+    /// client request that was attached to the command, and <c>Seen</c> has the entries that the command asked to read.
     /// </summary>
     private void OnCommandDone(ComponentCommandDone done, Effects effects)
     {
         var (outcome, revision, _) = done.Result;
         switch (done.Purpose)
         {
+            // The command that begins a transaction also reads the entry that holds the domain's name.
             case BeginTag beginTag when outcome == StateOutcome.Done && done.Seen is [var domain]:
                 OnOpened(beginTag.Number, revision, domain.Value, effects);
                 break;
@@ -234,6 +235,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
                 if (transaction.IsCommitted) _committedCount++;
                 RemoveIfFinished(decision.Number, transaction);
                 break;
+            // A heuristic outcome is a branch that its store has ended against the decision.
             case HeuristicOutcomeTag heuristicTag
                 when _transactions.TryGetValue(heuristicTag.Number, out var mixedTransaction):
                 mixedTransaction.OnHeuristicOutcomeStored(effects);
@@ -251,6 +253,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
         }
     }
 
+    /// <summary>Tells a transaction that its entry now exists in the replicated state, at that revision.</summary>
     private void OnOpened(ulong number, ulong revision, string domain, Effects effects)
     {
         Invariant.That(revision > 0);

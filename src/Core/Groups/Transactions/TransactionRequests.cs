@@ -29,7 +29,10 @@ public sealed partial record BeginTransaction(
 /// <param name="Branches">
 /// All branches in the first report; later, those that the last answer had instructions for.
 /// </param>
-/// <param name="Superior">In the first report: the transaction is only prepared, and this superior decides.</param>
+/// <param name="Superior">
+/// Set in the first report if another coordinator, the superior, decides the outcome. The transaction is then only
+/// prepared.
+/// </param>
 [Wire(14, 17), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ReportBranches(

@@ -14,6 +14,11 @@ namespace Ocf.Groups;
 /// inside the replicated state, with <c>VotingQuorum</c> and <c>Admission</c> as the rules of a group.
 /// <c>LeaseTerms</c> has the client's rules for an election with a lease.
 /// <para>
+/// A client's join opens a session in the replicated state, which the number of the join call identifies. Its later
+/// proposals and ballots are actions (<c>VoterAct</c>) in that session. This component passes each on to the
+/// replicated state by raising a <c>SessionRequest</c>.
+/// </para>
+/// <para>
 /// Two kinds of counting are separate. A client joins with a <i>weight</i>, which counts when proposals are tallied. A
 /// group may also have a quorum rule, which counts the <i>votes</i> that the cluster file gives each node. The
 /// replicated state must not read the configuration, so each join and proposal carries the nodes and their votes.
@@ -80,7 +85,8 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
 
     private void OnJoin(JoinVoting join, Effects effects)
     {
-        // A voting group's quorum rule has the same form as a process group's, so it is resolved as one.
+        // A voting group's quorum rule has the same form as a process group's. So build a request to join a process
+        // group, only in order to validate the rule and resolve its nodes.
         var groupRequest = new JoinGroup(
             join.Group,
             Text: "",
@@ -100,7 +106,7 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
         var quorum = VotingQuorum.FromRules(rules, configuration)?.WithClusterVotes(
             configuration.MemberNodes, GetNodeVotesIfUnequal());
 
-        // A client without weight is a subscriber, to which no admission rule applies.
+        // A client without weight only observes the votes, so the group's rule for admitting voters does not apply.
         var admission = join.Weight > 0 ? join.Admission : null;
         var voter = new VoterEntry(join.Text, join.Weight, Quorum: quorum, Admission: admission).Pack();
         Invariant.That(voter.Bytes.Length < StateLimits.Data);
@@ -150,7 +156,7 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
         if (FindValidationError(request) is not null) return false;
         if (voter.Quorum is not { } quorum) return true;
 
-        // Last, the nodes that last had quorum, is recorded only by the group itself, so a request must leave it empty.
+        // quorum.Last holds the nodes that last had quorum. Only the group records it, so a join must leave it empty.
         if (!quorum.Last.IsEmpty || !AreValidNodeVotes(quorum.Voters, quorum.Votes)) return false;
 
         // Only the majority rule uses unequal votes.

@@ -89,6 +89,7 @@ public sealed class LeaseTerms(string election, TimeSpan length)
             ? milliseconds
             : null;
 
+    /// <summary>Returns the change that deletes both entries, by writing null, if the conditions hold.</summary>
     private LeaseChange CreateRemoval(StateCondition[] conditions) =>
         new(conditions, [new(LeadKey, null), new(RenewalKey, null)]);
 }

@@ -23,10 +23,11 @@ namespace Ocf.Groups;
 internal sealed class VotingProtocol(StateEditor state, string key)
     : SessionStateMachine<VotingHead, VoterEntry>(state, key)
 {
-    // The key of the quorum rule, which has its own entry because the head has no room for it. For the group
-    // "votes/NAME" it is "votes/#NAME". No group has that key, because no name begins with the separator '#'.
+    // The key of the state entry that holds the group's quorum rule, for which Head has no room. For the group
+    // "votes/NAME" the key is "votes/#NAME". No group has that key, because no name begins with the separator '#'.
     private readonly string _quorumRuleKey = key.Insert(key.IndexOf('/') + 1, $"{StateTopic.Separator}");
 
+    /// <summary>Whether the group has connected voters, and their nodes meet the group's quorum rule, if any.</summary>
     public override bool HasQuorum
     {
         get
@@ -72,9 +73,9 @@ internal sealed class VotingProtocol(StateEditor state, string key)
             return;
         }
 
-        // The first voter sets the admission rule, and every later voter inherits it. The rule does not apply to a
-        // subscriber (a client without weight). So firstVoter is null if the client is a subscriber, or if the group
-        // has no voters yet.
+        // The admission rule, if any, makes the voters vote on each new voter. The first voter sets the rule, and every
+        // later voter inherits it. firstVoter is null if there is no rule to inherit: the group has no voters yet, or
+        // the client is a subscriber (has no weight), to which the rule does not apply.
         var firstVoter = joiningClient.Weight > 0 ? Voters.FirstOrDefault()?.Data : null;
         if (joiningClient.Admission is not null && firstVoter is not null
             && joiningClient.Admission != firstVoter.Admission)
@@ -102,6 +103,7 @@ internal sealed class VotingProtocol(StateEditor state, string key)
         else if (action.Ballot is { } ballot) OnBallot(worker, ballot);
     }
 
+    /// <summary>Marks a voter as tardy when its time limit for the current phase expires.</summary>
     protected override void OnTimer(VoterSession party, bool areNodesOff)
     {
         Invariant.That(Head.Proposal is not null && IsVotePending(party));
@@ -146,8 +148,8 @@ internal sealed class VotingProtocol(StateEditor state, string key)
     private bool HasSameQuorumRule(VotingQuorum requested) => QuorumRule is { } rule && rule.IsSameRuleAs(requested);
 
     /// <summary>
-    /// Under dynamic voting, where a quorum is a majority of the nodes that last had one, stores the nodes that have
-    /// voters now as that basis.
+    /// Updates the quorum rule under dynamic voting. There, a quorum is a majority of the nodes that formed the last
+    /// quorum, so the rule must remember which nodes have voters now.
     /// </summary>
     private void UpdateDynamicQuorum()
     {
@@ -187,6 +189,7 @@ internal sealed class VotingProtocol(StateEditor state, string key)
         SendVoterList(AdmittedMembers);
     }
 
+    /// <summary>Returns the applicant that the proposal would admit; null if there is none, or it has left.</summary>
     private VoterSession? FindApplicant(Proposal proposal) =>
         Members.Find(member => member.Id == proposal.Admit && member.IsOpen);
 
@@ -195,15 +198,18 @@ internal sealed class VotingProtocol(StateEditor state, string key)
     {
         // A proposal carries the cluster's current nodes and their quorum votes. The group's quorum rule adopts them,
         // unless another proposal is under way.
-        if (Head.Proposal is null && QuorumRule?.WithClusterVotes(action.Nodes, action.Votes) is { } updatedRule
-            && updatedRule != QuorumRule)
-            State.Put(_quorumRuleKey, "", updatedRule.Pack());
+        if (Head.Proposal is null)
+        {
+            var updatedRule = QuorumRule?.WithClusterVotes(action.Nodes, action.Votes);
+            if (updatedRule is not null && updatedRule != QuorumRule)
+                State.Put(_quorumRuleKey, "", updatedRule.Pack());
+        }
 
         var eligibleVoters = Voters.Where(voter => voter.Id != proposal.Expel).ToArray();
         var availableWeight = eligibleVoters.Sum(voter => voter.Data.Weight);
 
-        // The voters must have the total weight that the proposal demands (Quorum), and enough to approve it (Needed).
-        // A proposal with a time limit is put to the vote, so it needs at least one voter.
+        // The voters' total weight must reach both the proposal's Quorum (the least weight that must take part) and its
+        // Needed (the weight that must approve). A proposal with a time limit is voted on, so it needs at least 1.
         var minWeight = proposal.Limit is null ? 0 : 1;
         var requiredWeight = Math.Max(Math.Max(proposal.Quorum, proposal.Needed), minWeight);
         if (Head.Proposal is not null)
@@ -255,6 +261,7 @@ internal sealed class VotingProtocol(StateEditor state, string key)
         SendAnswer(State.Caller, new VoteTaken(Head.Number, Head.Phase), isLast: true);
     }
 
+    /// <summary>Starts the next phase: clears the votes, and asks each connected voter to vote in time.</summary>
     private void BeginPhase(Proposal proposal, CountedVote[] previousVotes)
     {
         Invariant.That(proposal.Limit is not null && (Head.Phase == 0) == (previousVotes.Length == 0));
@@ -289,13 +296,20 @@ internal sealed class VotingProtocol(StateEditor state, string key)
         Invariant.That(neededWeight > 0 && neededWeight <= totalWeight);
         var hasEnoughSupport =
             votes.Where(vote => vote.Vote != Vote.Reject).Sum(vote => vote.Voter.Weight) >= neededWeight;
+
         var survivingVoters = ProposalVoters.Where((_, index) => votes[index].Source != VoteSource.Lost);
         // A group can gain quorum only through new voters, so admitting them must not require quorum.
         var isAdmission = proposal.Admit != 0;
         var lacksQuorum = !isAdmission && FailsQuorumRule(GetNodes(survivingVoters));
-        if (lacksQuorum) ConcludeProposal(proposal, votes, isApproved: false, lacksQuorum);
-        else if (hasEnoughSupport && votes.Any(vote => vote.Vote == Vote.Continue)) BeginPhase(proposal, votes);
-        else ConcludeProposal(proposal, votes, hasEnoughSupport);
+        if (lacksQuorum)
+        {
+            ConcludeProposal(proposal, votes, isApproved: false, lacksQuorum);
+            return;
+        }
+
+        // A vote of Continue supports the proposal, but asks for another phase.
+        if (hasEnoughSupport && votes.Any(vote => vote.Vote == Vote.Continue)) BeginPhase(proposal, votes);
+        else ConcludeProposal(proposal, votes, isApproved: hasEnoughSupport);
     }
 
     private static VoteSource GetVoteSource(VoterSession voter)
@@ -315,7 +329,8 @@ internal sealed class VotingProtocol(StateEditor state, string key)
 
         // An admission is proposed by the group itself, so no proposer waits for its result.
         if (proposal.Admit == 0) SendAnswer(Head.Proposer, result, isLast: true);
-        Head = new VotingHead(stateValue, Head.Number);
+        // Reset the head to "no vote under way". It keeps only the state value and the number of this proposal.
+        Head = new VotingHead(stateValue, Last: Head.Number);
         if (FindApplicant(proposal) is { } applicant)
         {
             if (isApproved) Admit(applicant);

@@ -15,7 +15,9 @@ namespace Ocf.Groups;
 /// The quorum votes of each node in <c>Voters</c>, as the first client or the last proposal supplied them; empty if
 /// each node has one vote.
 /// </param>
-/// <param name="Own">For the rule <c>Sets</c>, the sets of nodes that each form a quorum; otherwise null.</param>
+/// <param name="Own">
+/// The group's own quorum sets: for the rule <c>Sets</c>, the sets of nodes that each form a quorum; otherwise null.
+/// </param>
 /// <param name="Last">
 /// For dynamic voting, the nodes that last had quorum; empty until the group first has quorum.
 /// </param>
@@ -34,6 +36,7 @@ public sealed partial record VotingQuorum(
     {
         if (rules.Quorum is GroupQuorumRule.None or GroupQuorumRule.Cluster) return null;
         var voters = rules.Voters.IsEmpty ? configuration.MemberNodes : rules.Voters;
+        // Quorum sets exist exactly if the rule is Sets.
         Invariant.That(rules.Own is not null == (rules.Quorum == GroupQuorumRule.Sets));
         return new VotingQuorum(rules.Quorum, voters, Votes: [], rules.Own, HasAllNodes: rules.Voters.IsEmpty);
     }
@@ -64,7 +67,9 @@ public sealed partial record VotingQuorum(
     /// <param name="nodes">The nodes on which a voting client of the group runs.</param>
     internal bool IsMetBy(NodeSet nodes)
     {
+        // The rule Sets: the nodes must include one of the quorum sets completely.
         if (Own is not null) return Own.Sets.Any(quorumSet => nodes.Contains(quorumSet));
+        // Only the rule Majority has weighted votes, and then one entry for each node of Voters.
         Invariant.That(Votes.Count == 0 || (Rule == GroupQuorumRule.Majority && Votes.Count == Voters.Count));
 
         // Once dynamic voting has had a quorum, only the nodes of the last one count.

@@ -3,6 +3,10 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>The group-wide state of a voting group, as stored in the replicated state.</summary>
+/// <remarks>
+/// A voting group is a set of clients that decide on proposals. One client makes a proposal, and the voters vote on it
+/// in one or more phases. An approved proposal can change the group's state value.
+/// </remarks>
 /// <param name="State">The group's state value, as last approved.</param>
 /// <param name="Last">The number of the proposal that was decided last.</param>
 /// <param name="Proposal">The proposal under way, as amended so far; null if there is none.</param>
@@ -20,6 +24,8 @@ public sealed partial record VotingHead(
     ProgramCall Proposer = default);
 
 /// <summary>The state of one voter or subscriber, as stored in the replicated state.</summary>
+/// <param name="Text">The description of itself that the client gave when it joined.</param>
+/// <param name="Weight">The weight of the client's vote. Zero makes it a subscriber, which does not vote.</param>
 /// <param name="Vote">The voter's vote in the current phase; null if it has cast none.</param>
 /// <param name="IsTardy">The voter has missed the time limit of this phase.</param>
 /// <param name="Quorum">The quorum rule that the client names. It is set only in the request to join.</param>
@@ -39,12 +45,13 @@ public sealed partial record VoterEntry(
     Admission? Admission = null,
     bool IsApplicant = false);
 
-/// <summary>A member's action as recorded in the log: either a proposal or a ballot.</summary>
+/// <summary>A client's action as recorded in the replicated log: either a proposal or a ballot.</summary>
 /// <param name="Votes">
-/// With a proposal: the votes of all members of the cluster; empty if they are equal. They travel in the log because
-/// they may change while a group exists, and a procedure of the replicated state must not read the configuration.
+/// Only with a proposal: each cluster node's configured quorum votes (not the clients' ballots); empty if all nodes
+/// have the same number. They travel in the log because they may change while a group exists, and the code that applies
+/// the log must not read the configuration.
 /// </param>
-/// <param name="Nodes">With a proposal: the members of the cluster.</param>
+/// <param name="Nodes">Only with a proposal: the configured nodes of the cluster, without remote nodes.</param>
 [Wire]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record VoterAct(

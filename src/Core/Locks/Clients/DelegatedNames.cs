@@ -3,9 +3,9 @@ using Ocf.Kernel;
 namespace Ocf.Locks;
 
 /// <summary>
-/// The lock names that their masters have delegated to this node (paper 4.5), because only its clients have used them.
-/// A master is the member that normally grants the locks on a name; for a delegated name, this node grants them itself.
-/// A name stays delegated even while no client holds a lock on it, so the next lock costs no message.
+/// The lock names that have been delegated to this node (paper 4.5). Normally one member, the name's master, grants
+/// all locks on a name. If only this node's clients use the name, the master delegates it, and this node grants the
+/// locks itself. A name stays delegated even while no client holds a lock on it, so the next lock costs no message.
 /// </summary>
 internal sealed class DelegatedNames
 {

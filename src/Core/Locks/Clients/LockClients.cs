@@ -4,16 +4,20 @@ using Ocf.Kernel;
 namespace Ocf.Locks;
 
 /// <summary>
-/// Handles the lock requests of clients on this node (paper 4.5). Locks are granted by the master of their name, which
-/// is one of the members. A lock may have a parent lock, and a persistent lock outlives its client as an "orphan" until
-/// it is adopted or purged. Only this node knows these relations; to a master they are all ordinary locks. A lockspace
-/// is a named set of locks with its own rules, and a conversion is a request to change the mode of a held lock.
+/// Handles the lock requests of clients on this node (paper 4.5).
 /// </summary>
 /// <remarks>
-/// This folder holds the lock manager's work for the clients of this node. <c>LockClients</c> handles their requests,
-/// <c>LockRequestValidator</c> validates them, and <c>OwnLockTable</c> records their locks. <c>PendingLockRequests</c>
-/// sends pending requests to the masters, unless <c>DelegatedNames</c> can grant them here. <c>LockHandover</c> gives
-/// the locks to the masters of a new view.
+/// This class validates a request, records the lock in <c>locks</c>, and passes the request to <c>requests</c>, which
+/// obtains the grant and answers the client.
+/// <list type="bullet">
+/// <item>The <i>master</i> of a lock's name is the member that grants the lock.</item>
+/// <item>The client's <i>call</i> that acquired a lock stays open while the client holds it. Ending the call closes the
+/// lock.</item>
+/// <item>A <i>persistent</i> lock outlives its client as an <i>orphan</i>, until it is adopted or purged. A lock may
+/// also have a parent lock. Only this node knows these relations; to a master they are all ordinary locks.</item>
+/// <item>A <i>lockspace</i> is a named set of locks with its own rules.</item>
+/// <item>A <i>conversion</i> is a request to change the mode of a held lock. It has a call of its own.</item>
+/// </list>
 /// </remarks>
 internal sealed class LockClients(
     OwnLockTable locks, PendingLockRequests requests, PendingReleases releases, ComponentContext context)
@@ -27,7 +31,7 @@ internal sealed class LockClients(
     public void OnRequest(LockRequest request, Instant now, Effects effects)
     {
 
-        // Each handler returns the last answer to the request, or null if the request goes on.
+        // Each handler returns the last answer to the request, or null if the call stays open for later answers.
         var response = request switch
         {
             TakeLock or OpenLockspace when IsLeaving => LockTold.ForOutcome(LockOutcome.Unavailable),
@@ -120,7 +124,8 @@ internal sealed class LockClients(
     }
 
     /// <summary>
-    /// Opens a lockspace, by requesting a Null lock on its key whose value holds the lockspace's rules.
+    /// Opens a lockspace, by requesting a lock on the lockspace's key. The lock has the mode <c>Null</c>, which blocks
+    /// nobody, and its value holds the lockspace's rules.
     /// </summary>
     private LockTold? OpenSpace(OpenLockspace open, Instant now, Effects effects)
     {
@@ -207,15 +212,15 @@ internal sealed class LockClients(
         foreach (var child in ownLock.CopyChildren()) CloseLock(child, ended, effects);
 
         // If a living client has ended an ancestor's call, this lock's own call is still open and needs a final answer.
-        // Detach sends that answer, and in any case marks the lock as an orphan.
+        // Detach sends that answer. It also marks every lock as an orphan, even one that is released below.
         var isOwnCall = ownLock.AcquireRequest.Call == ended.Call;
         LockOutcome? finalAnswer = isOwnCall || ended.HasDied ? null : LockOutcome.Released;
         requests.Detach(ownLock, finalAnswer, effects);
         var wasClosedByClient = isOwnCall && !ended.HasDied;
         var staysAsOrphan = ownLock is { IsPersistent: true, Mode: not null } && !wasClosedByClient;
 
-        // Any children that remain are orphans, which still need their parent. A lock that stays loses only its pending
-        // request.
+        // A lock also stays if it still has children, because those are orphans that need their parent. A lock that
+        // stays loses only its pending request.
         if (ownLock.HasChildren || staysAsOrphan)
             requests.Withdraw(ownLock, LockOutcome.Cancelled, effects);
         else

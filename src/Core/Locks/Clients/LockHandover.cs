@@ -77,7 +77,8 @@ internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> inheri
                 }
                 else if (locks[nextIndex] is { IsRemoved: false, Mode: { } mode } ownLock)
                 {
-                    // A lock that keeps a copy of the newest value for its master (a witness) reports that copy.
+                    // A holder may serve as a witness: it keeps a copy of the newest value, in case its master is
+                    // lost. Such a lock reports that copy instead of the value that it was granted with.
                     var value = ownLock.WitnessedValue ?? ownLock.Value;
                     partLocks.Add(new BroughtLock(
                         ownLock.Number, ownLock.Key, mode, ownLock.Token, value, ownLock.AcquireRequest.Range,

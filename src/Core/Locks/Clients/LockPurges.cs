@@ -24,14 +24,15 @@ internal sealed class LockPurges(
         var parent = locks.FindAcquiredBy(request, request.Parent) is { Mode: not null } granted ? granted : null;
         var isParentMissing = request.Parent != 0 && parent is null;
 
-        // The request selects one lock name, or with an empty name every lock below the parent. Without a parent, that
-        // is the default lockspace (the namespace of locks that name no other), whose key is empty.
+        // The request selects the locks of one name or, if its name is empty, every lock below the parent. Without a
+        // parent, it searches the default lockspace (the top-level namespace of locks), whose key is empty.
         var hasName = request.Name != "";
         var parentPrefix = parent?.ChildKeyPrefix;
         var key = hasName ? LockKey.Combine(parentPrefix, request.Name) : parentPrefix ?? "";
         var members = view?.Nodes ?? NodeSet.Empty;
         var targetMembers =
             members.Where(node => request.Node == "" || context.Configuration.FindNode(request.Node) == node);
+
         if (isParentMissing)
             effects.Answer(request.Call, LockTold.ForOutcome(LockOutcome.ParentNotGranted));
         else if (hasName && LockRequestValidator.Validate(request.Name, key) is { } error)

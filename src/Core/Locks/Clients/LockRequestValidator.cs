@@ -9,11 +9,14 @@ namespace Ocf.Locks;
 /// </summary>
 /// <remarks>
 /// A conversion is a request to change the mode of a held lock. A request whose timeout (<c>Patience</c>) is zero may
-/// not wait. A lock's key joins the names of its lockspace, its parents and itself, with the bytes 1 and 2 between
-/// them. Its value is a few bytes that a writing holder passes on to later holders.
+/// not wait. A lock's value is a few bytes that a writing holder passes on to later holders.
 /// </remarks>
 internal static class LockRequestValidator
 {
+    /// <summary>
+    /// Validates a lock's name and its key. The key joins the names of the lockspace, the parent locks and the lock
+    /// itself, with the bytes 1 and 2 as separators, so a name must not contain those bytes.
+    /// </summary>
     public static string? Validate(string name, string key)
     {
         if (!LockKey.IsValidName(name, LockLimits.Name))
@@ -23,6 +26,7 @@ internal static class LockRequestValidator
             : null;
     }
 
+    /// <summary>Validates a request for a new lock.</summary>
     public static string? Validate(TakeLock request, string key)
     {
         var flags = (LockFlags)request.Flags;
@@ -34,6 +38,7 @@ internal static class LockRequestValidator
         return Validate(request.Name, key) ?? Validate(flags);
     }
 
+    /// <summary>Validates a conversion of <paramref name="ownLock"/>, which a client of this node holds.</summary>
     public static string? Validate(ConvertLock request, OwnLock ownLock, LockMode heldMode)
     {
         var flags = (LockFlags)request.Flags;
@@ -49,7 +54,7 @@ internal static class LockRequestValidator
         var changesValue = request.Value is not null || flags.HasAny(InvalidateValue);
         if (!changesValue) return Validate(flags);
 
-        // A lock with a range covers only part of its name.
+        // The value belongs to the lock's name as a whole, but a lock with a byte range holds only a part of it.
         var coversWholeName = ownLock.AcquireRequest.Range is null;
         if (!heldMode.IsSoleWriter() || !isDownConversion || !coversWholeName)
             return "only the sole writer of a whole name changes its value, and with a mode that is no stronger";
@@ -72,6 +77,9 @@ internal static class LockRequestValidator
     }
 
     /// <summary>Refuses a request that sets both of the flags that name an alternative mode.</summary>
-    private static string? Validate(LockFlags flags) =>
-        flags.HasFlag(OrProtectedRead | OrConcurrentWrite) ? "a request has at most one alternative mode" : null;
+    private static string? Validate(LockFlags flags)
+    {
+        var hasBothAlternativeModes = flags.HasFlag(OrProtectedRead | OrConcurrentWrite);
+        return hasBothAlternativeModes ? "a request has at most one alternative mode" : null;
+    }
 }

@@ -35,9 +35,9 @@ internal sealed class OwnLockTable
     public IEnumerable<OwnLock> All => _byNumber.Values;
 
     /// <summary>
-    /// The highest number of a lock that was passed to <see cref="RecordUncleanRelease"/>; zero if there was none. It
-    /// is reported to new masters as <see cref="LocksBrought.LastSpoilt"/>. From it they conclude that any ended lock
-    /// with a higher number was released cleanly.
+    /// The highest number of a lock that was passed to <see cref="RecordUncleanRelease"/>; zero if there was none. This
+    /// node reports it to new masters as <see cref="LocksBrought.LastSpoilt"/>. A new master concludes that any ended
+    /// lock with a higher number was released cleanly.
     /// </summary>
     public ulong LastUncleanNumber { get; private set; }
 
@@ -95,8 +95,8 @@ internal sealed class OwnLockTable
         ownLock.SetParent(parent: null);
         ownLock.IsRemoved = true;
 
-        // The counters of a named lockspace are removed with its last lock. Entries still includes this lock, until
-        // setting Counters to null subtracts it.
+        // The counters of a named lockspace are removed with its last lock. Entries is the lockspace's number of locks.
+        // It still includes this lock, because only the setter of Counters, below, subtracts the lock.
         if (ownLock.Counters is { Entries: 1, Name: not "" } counters) _countersByLockspace.Remove(counters.Name);
         ownLock.Counters = null;
     }
@@ -125,6 +125,7 @@ internal sealed class OwnLockTable
 
     private LockspaceCounters GetOrAddCounters(string key)
     {
+        // A key of the default lockspace has no lockspace prefix.
         var isInDefaultLockspace = LockKey.IsDescendant(key, parentPrefix: "");
         if (isInDefaultLockspace) return _defaultLockspaceCounters;
         var name = LockKey.Split(key).Space;

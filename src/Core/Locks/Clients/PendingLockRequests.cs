@@ -18,8 +18,13 @@ namespace Ocf.Locks;
 /// data that is stored with the name), it is <i>irrevocable</i>, because other clients may read that value.</item>
 /// <item>The master's decision completes it, and the client is answered.</item>
 /// </list>
-/// A lock that no client holds any more is an <i>orphan</i>. A persistent lock can stay in the table as one. A message
-/// to a master is an <i>order</i>. A <i>lockspace</i> is a namespace of locks, which a client opens by locking it.
+/// Other terms in this file:
+/// <list type="bullet">
+/// <item>An <i>order</i> is a message to a master, and a <i>decision</i> is a message from a master.</item>
+/// <item>An <i>orphan</i> is a lock that no client holds any more. A persistent lock can outlive its client.</item>
+/// <item>A <i>lockspace</i> is a namespace of locks, which a client opens by locking it.</item>
+/// <item>A <i>witness</i> is a lock that keeps a copy of the value. It has nothing to do with quorum.</item>
+/// </list>
 /// </remarks>
 /// <param name="tryLockTimeout">How long a try-lock waits for its master.</param>
 internal sealed class PendingLockRequests(
@@ -52,7 +57,8 @@ internal sealed class PendingLockRequests(
         if (_view is not null) ownLock.Master ??= LockMasterSelector.MasterOf(ownLock.Key, _view);
 
         // A lock with an owner belongs to a transaction, which may deadlock.
-        if (ownLock.AcquireRequest.Owner != "")
+        var belongsToTransaction = ownLock.AcquireRequest.Owner != "";
+        if (belongsToTransaction)
             effects.After(DeadlockSuspicionDelay, new LongWaitDue(ownLock.Number, _lastRequestNumber));
         SendToMaster(ownLock, request.RequestedAt, effects);
     }
@@ -129,7 +135,7 @@ internal sealed class PendingLockRequests(
     {
         if (FindLockOfTimer(timer) is not { Pending: { } request } ownLock) return;
         Invariant.That(request.ComputeDeadline() is not null);
-        // The time that a request spends without a master moves its deadline, and another timer is then set.
+        // The deadline moves by the time that a request spends without a master. A newer timer then replaces this one.
         if (request.ComputeDeadline() != timer.Deadline) return;
         if (timer.IsAfterGrace)
         {
@@ -244,11 +250,11 @@ internal sealed class PendingLockRequests(
             // The lock blocks another request, which only a granted lock can do.
             (LockOutcome.Wanted, _) => ownLock.Mode is not null,
 
-            // The lock is to keep a copy of the value (see ValueWitnesses). Only a lock that is granted in one of the
-            // two weakest modes, Null and ConcurrentRead, is asked to.
+            // The master makes the lock a witness, which keeps a copy of the value. It does so only to a lock that is
+            // granted in one of the two weakest modes, Null and ConcurrentRead.
             (LockOutcome.Appointed, _) => ownLock.Mode <= LockMode.ConcurrentRead,
 
-            // The master may end that duty, or declare the lock lost, at any time.
+            // The master may dismiss a witness, or declare the lock lost, at any time.
             (LockOutcome.Dismissed or LockOutcome.Lost, _) => true,
 
             // All other outcomes answer a request, so the master must have been sent one.
@@ -342,8 +348,9 @@ internal sealed class PendingLockRequests(
     }
 
     /// <summary>
-    /// Sends the release of a lock to its master. A master that is not open yet is still collecting the locks, and may
-    /// never see this one. So the release then carries the lock's newest value, which would otherwise count as stale.
+    /// Sends the release of a lock to its master. A master that is not open yet is still collecting the members' locks,
+    /// and may never hear of this lock. In that case the release carries the lock's newest value, because the master
+    /// would otherwise treat the value as stale.
     /// </summary>
     private void SendRelease(OwnLock ownLock, bool isClean, Effects effects)
     {

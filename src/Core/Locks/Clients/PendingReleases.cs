@@ -3,11 +3,14 @@ using Ocf.Kernel;
 namespace Ocf.Locks;
 
 /// <summary>
-/// Holds back the answers to releases and purges (releases of the locks of dead clients) until the masters have
-/// received all releases of this node (paper 4.5). A master is the member that grants the locks of a name. Without the
-/// delay, client A could release a lock and tell client B on another node. B's request could then reach the master
-/// before A's release, and find the lock busy.
+/// Delays the answer to a client that releases a lock, until the lock's master has confirmed the release (paper 4.5).
+/// A master is the member that grants the locks of a name. Without the delay, client A could release a lock and tell
+/// client B on another node. B's request could then reach the master before A's release, and find the lock busy.
 /// </summary>
+/// <remarks>
+/// Once the outbox has sent all queued releases, the masters are asked for receipts, and the replies go out when these
+/// arrive. The reply to a purge, which releases the locks of dead clients, is delayed in the same way.
+/// </remarks>
 internal sealed class PendingReleases(LockOutbox outbox)
 {
     // Replies whose releases may still be queued in the outbox, so that no receipt can be requested for them yet.

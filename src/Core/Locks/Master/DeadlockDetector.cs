@@ -10,6 +10,7 @@ namespace Ocf.Locks;
 /// moment between them, whatever messages were in flight, and a deadlock does not end by itself.
 /// </summary>
 internal sealed class DeadlockDetector(View view, TimeSpan timeout)
+    // Which transaction waits for which, as the members have reported it in this round.
 {
     private WaitGraph _graph = new();
 
@@ -35,6 +36,9 @@ internal sealed class DeadlockDetector(View view, TimeSpan timeout)
     public void OnWaitsReported(Instant now, NodeId from, WaitsTold response, Effects effects)
     {
         if (response.Round != _round || !_awaitedMembers.Contains(from)) return;
+
+        // Add the member's part of the graph: its transactions' locks, each under the client call that owns it, and
+        // the waits between them.
         foreach (var reported in response.Locks)
             _graph.Add(new ProgramCall(from, view.IncarnationOf(from), reported.Number), reported);
         foreach (var wait in response.Waits) _graph.Add(wait);
@@ -52,7 +56,10 @@ internal sealed class DeadlockDetector(View view, TimeSpan timeout)
         effects.Send(view.Nodes, new WaitsWanted(view.Id, _round));
     }
 
-    /// <summary>Reports each cycle that the previous round has found too to the node of its victim.</summary>
+    /// <summary>
+    /// Finds the cycles of this round. A cycle that the previous round has found too is a real deadlock. It is reported
+    /// to the node of its victim, the transaction that is to be aborted.
+    /// </summary>
     private void FinishRound(Instant now, Effects effects)
     {
         var cycles = _graph.FindCycles();
@@ -62,17 +69,22 @@ internal sealed class DeadlockDetector(View view, TimeSpan timeout)
         foreach (var cycle in cycles)
         {
             Invariant.That(view.Contains(cycle.Victim.Node) && cycle.VictimRequestNumber > 0);
-            if (previousCycles.Any(cycle.IsSameAs))
-                effects.Send(
-                    cycle.Victim.Node,
-                    new DeadlockFound(
-                        view.Id, cycle.Victim.Number, cycle.VictimRequestNumber, _graph.FormatTransactions(cycle)));
-            else hasUnconfirmedCycle = true;
+            var isConfirmed = previousCycles.Any(cycle.IsSameAs);
+            if (!isConfirmed)
+            {
+                hasUnconfirmedCycle = true;
+                continue;
+            }
+
+            var deadlock = new DeadlockFound(
+                view.Id, cycle.Victim.Number, cycle.VictimRequestNumber, _graph.FormatTransactions(cycle));
+            effects.Send(cycle.Victim.Node, deadlock);
         }
 
         Invariant.That(_awaitedMembers.IsEmpty);
 
-        // A second round must confirm the cycles of the first.
-        if (hasUnconfirmedCycle && previousCycles.Count == 0) StartRound(now, effects);
+        // Only the first round of a search has no previous cycles. A second round must confirm what it has found.
+        var isFirstRound = previousCycles.Count == 0;
+        if (hasUnconfirmedCycle && isFirstRound) StartRound(now, effects);
     }
 }

@@ -5,19 +5,26 @@ using Ocf.Nodes;
 namespace Ocf.Locks;
 
 /// <summary>
-/// The names that a master has delegated (paper 4.5). A master is the member that grants the locks of a name. If only
-/// one node uses the name, the master lets that node, the delegate, grant the locks itself. When another node sends an
-/// order (a lock request) for the name, the master recalls the name, and keeps it for as long as it is shared.
+/// Tracks the lock names that this node, as their master, has delegated (paper 4.5). A name's master is the member that
+/// normally grants the locks on it.
 /// </summary>
+/// <remarks>
+/// <list type="number">
+/// <item>Only n1 uses a name, so the master makes n1 its "delegate". n1 now grants the locks itself.</item>
+/// <item>n2 sends a request (<c>LockOrder</c>) for the name. The master defers it, and recalls the name from n1.</item>
+/// <item>n1 returns the name, and the master handles the deferred requests.</item>
+/// <item>The name now counts as shared, and is not delegated again while it stays so.</item>
+/// </list>
+/// </remarks>
 internal sealed class Delegations(View view)
 {
     private readonly SortedDictionary<string, Delegation> _byName = new(StringComparer.Ordinal);
     private readonly SharedNames _sharedNames = new(view.Id);
 
     /// <summary>
-    /// What the masters of the next view must know about the names that are being recalled, which are those with
-    /// deferred orders. The delegate may have changed the name's value (the data stored with it). So each record names
-    /// the delegate as a possible writer, and the value counts as stale if the delegate is lost.
+    /// A record for the next view's masters about each name that is being recalled (that has deferred requests). The
+    /// delegate may have changed the name's value, which is the data stored with it. So the record carries no value,
+    /// and names the delegate as a possible writer. If the delegate is lost, the value then counts as stale.
     /// </summary>
     public IEnumerable<BroughtValue> ValuesForNextView =>
         from each in _byName
@@ -36,14 +43,14 @@ internal sealed class Delegations(View view)
     }
 
     /// <summary>
-    /// If the order's name is delegated, queues the order, and recalls the name unless that has been done already.
+    /// If the request's name is delegated, queues the request. The first queued request recalls the name.
     /// </summary>
-    /// <returns>False if the name is not delegated, so that the caller must handle the order.</returns>
+    /// <returns>False if the name is not delegated, so that the caller must handle the request.</returns>
     public bool TryDefer(NodeId from, LockOrder order, LockOutbox outbox, Effects effects)
     {
         if (order.Kind == LockOrderKind.Ask) _sharedNames.RecordRequest(order.Name, from);
         if (_byName.Count == 0 || !_byName.TryGetValue(order.Name, out var delegation)) return false;
-        // Drop an order of the delegate: it was sent before the delegation arrived, and the delegate now handles it.
+        // Drop a request from the delegate. It was sent before the delegation arrived, and the delegate handles it now.
         if (from == delegation.DelegateNode) return true;
         Invariant.That(MayDelegate(order.Name));
         if (delegation.DeferredOrders.Count == 0)
@@ -52,7 +59,10 @@ internal sealed class Delegations(View view)
         return true;
     }
 
-    /// <summary>Whether a returned name is currently delegated to the sender, by the grant that it cites.</summary>
+    /// <summary>
+    /// Whether a message that returns a name matches the current delegation: it comes from the delegate, and carries
+    /// the delegation's token.
+    /// </summary>
     public bool IsCurrent(NodeId from, NameReturned returned) =>
         _byName.TryGetValue(returned.Name, out var delegation)
         && delegation.DelegateNode == from && delegation.Token == returned.Delegation;
@@ -69,16 +79,19 @@ internal sealed class Delegations(View view)
         return delegation.DeferredOrders;
     }
 
+    /// <summary>Forwards the timer of the set of shared names to that set.</summary>
     public void OnSharingTimer(Effects effects) => _sharedNames.OnTimer(effects);
 
     /// <summary>
     /// Whether a record from a previous master's <see cref="ValuesForNextView"/> must be ignored, because the delegate
     /// that it names is still a member in the same incarnation. That delegate reports the name's real state itself.
     /// </summary>
-    public static bool IsOutdated(BroughtValue previous, View view) =>
-        // Lock number zero marks the placeholder for an unknown writer, and Life is the incarnation of its node.
-        previous.Writer is { Number: 0, Life: > 0 } writer
-        && view.Contains(writer.Node) && view.IncarnationOf(writer.Node) == writer.Life;
+    public static bool IsOutdated(BroughtValue previous, View view)
+    {
+        // Such a record has the placeholder that CreateUnknownWriter makes. Life is the incarnation of its node.
+        if (previous.Writer is not { Number: 0, Life: > 0 } writer) return false;
+        return view.Contains(writer.Node) && view.IncarnationOf(writer.Node) == writer.Life;
+    }
 
     /// <summary>
     /// Returns a placeholder for an unknown writer on the node. It uses the number zero, which no lock has.

@@ -4,9 +4,15 @@ using Ocf.Nodes;
 namespace Ocf.Locks;
 
 /// <summary>
-/// Collects the existing locks for a new master (paper 4.5). Once a client needs this master, it fetches them from
-/// every member of the view, one part at a time.
+/// Collects the existing locks for a node that has become a master in a new view (paper 4.5). A master is the node that
+/// grants the locks on a set of names, so it must first learn which locks are already held.
 /// </summary>
+/// <remarks>
+/// The collection starts when a client first needs this master. The master sends each member a
+/// <see cref="LocksWanted"/> with an offset into that member's list of locks. The member answers with one part of the
+/// list (<see cref="LocksBrought"/>), and the master requests the next part. Unanswered requests are repeated at
+/// growing intervals.
+/// </remarks>
 internal sealed class LockCollector(View view, TimeSpan retryInterval)
 {
     /// <summary>The largest exponent by which the retry interval grows.</summary>
@@ -35,6 +41,7 @@ internal sealed class LockCollector(View view, TimeSpan retryInterval)
         if (!AwaitedMembers.IsEmpty) RequestMissingParts(timer.Attempt, effects);
     }
 
+    /// <summary>Whether the part begins at the offset (<c>part.From</c>) that is awaited from its sender.</summary>
     public bool IsExpectedPart(NodeId from, LocksBrought part) =>
         !_finishedMembers.Contains(from) && part.From == _nextOffsets[from.Index];
 
@@ -43,7 +50,7 @@ internal sealed class LockCollector(View view, TimeSpan retryInterval)
     public bool TryAccept(NodeId from, LocksBrought part, Effects effects)
     {
         Invariant.That(HasStarted && view.Contains(from));
-        if (_finishedMembers.Contains(from) || part.From != _nextOffsets[from.Index]) return false;
+        if (!IsExpectedPart(from, part)) return false;
         Invariant.That(part.IsLast || part.Next > part.From);
         _nextOffsets[from.Index] = part.Next;
         if (part.IsLast) _finishedMembers += from;

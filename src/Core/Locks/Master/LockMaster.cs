@@ -11,12 +11,16 @@ namespace Ocf.Locks;
 /// what was granted, and the next master learns it from them.
 /// </summary>
 /// <remarks>
-/// <para>
-/// An <i>order</i> is a request, cancellation or release from a client's node, and a <i>claim</i> is this master's
-/// record of one lock. A name's <i>value</i> is data that its writers store with it. The value is <i>stale</i> if a
-/// write may have been lost. A <i>witness</i> is a lock whose copy of the value is guaranteed to be the newest (see
-/// <see cref="ValueWitnesses"/>). A <i>token</i> is always a fencing token here.
-/// </para>
+/// Terms:
+/// <list type="bullet">
+/// <item>An <i>order</i> is a request, cancellation or release from a client's node.</item>
+/// <item>A <i>claim</i> is this master's record of one lock.</item>
+/// <item>A name's <i>value</i> is data that its writers store with it. It is <i>stale</i> if a write may be
+/// lost.</item>
+/// <item>A <i>witness</i> is a lock whose copy of the value is guaranteed to be the newest. The master appoints
+/// witnesses, and they must resign before a writer gets the lock (see <see cref="ValueWitnesses"/>).</item>
+/// <item>A <i>token</i> is always a fencing token here.</item>
+/// </list>
 /// This folder holds the master's side of locking. <c>LockMaster</c> keeps a <c>MasteredName</c> for each name, grants
 /// by the rules of <c>LockQueue</c>, and answers through <c>LockNotifier</c>. <c>LockCollector</c> restores the locks
 /// after a new view, and <c>Delegations</c> tracks the names handed to other nodes. <c>DeadlockDetector</c> finds
@@ -37,7 +41,8 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
     private readonly Delegations _delegatedToOthers = new(view);
     private readonly LockNotifier _notifier = new(outbox);
 
-    // By member: the highest number of a lock that has ended there with changes that its master may not know.
+    // By member: the highest number of a lock that has ended uncleanly there, which means that its master may have
+    // missed a change of the value.
     private readonly ulong[] _lastUncleanNumbers = new ulong[view.Nodes.IndexLimit];
 
     // The counter in the low bits of the greatest token that this node has issued or seen.
@@ -67,6 +72,7 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
     /// <remarks>The shift keeps the epoch and that one bit, which gives twice the epoch if the bit is zero.</remarks>
     public bool IsValidToken(ulong token) => token >> (CounterBits - 1) == 2 * view.Id.Epoch;
 
+    /// <summary>Whether a returned name matches this master's current delegation to the given node.</summary>
     public bool HasDelegated(NodeId to, NameReturned returned) => IsOpen && _delegatedToOthers.IsCurrent(to, returned);
 
     /// <summary>Whether the reported locks were granted in earlier views, and have not been restored already.</summary>
@@ -140,6 +146,7 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
         var claim = entry.Queue.Find(id);
         if (isModeRequest && claim is not null && !claim.IsValidRequest(order))
         {
+            // The request contradicts the lock's state here, so report the sender's message as inconsistent.
             outbox.Dispute(from, new LocksOrdered(view.Id, [order], LastToken), effects);
             return;
         }
@@ -156,11 +163,14 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
     public void AcceptDelegation(LockNews grant, OwnLock? ownLock, Effects effects)
     {
         Invariant.That(!_names.ContainsKey(grant.Delegated));
+
         // Drop the unsent orders for the name, because this node now handles them itself. If they stayed queued and the
         // name were recalled, the master would get each request twice: as an order, and as part of the returned name.
         outbox.DropOrders(LockMasterSelector.MasterOf(grant.Delegated, view), grant.Delegated);
         Invariant.That(ownLock is null || ownLock.Key == grant.Delegated && ownLock.Pending is null);
         delegatedToThisNode.Add(grant.Delegated, grant.Token);
+
+        // Move the granted lock and its value into this node's own table.
         if (ownLock is not null)
         {
             var entry = GetOrAddEntry(grant.Delegated);
@@ -211,6 +221,7 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
             var claim = LockClaim.FromReturnedLock(MakeLockId(from, returnedLock.Number), returnedLock);
             if (!entry.Queue.CanRestore(claim))
             {
+                // The returned lock contradicts the locks known here, so report the message as inconsistent.
                 outbox.Dispute(from, returned, effects);
                 return;
             }
@@ -221,6 +232,7 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
         // A name with many locks is returned in several messages, and the return takes effect with the last.
         if (!returned.IsLast) return;
         entry.AcceptValue(returned.Value);
+        // Last is the greatest token that the delegate has issued or seen.
         AdvanceTokenCounter(token: returned.Last);
         var deferredOrders = _delegatedToOthers.Remove(returned.Name, effects);
         GrantWaiters(entry, effects);
@@ -343,9 +355,9 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
         && LockKey.GetMasters(entry.Name).IsEmpty;
 
     /// <summary>
-    /// Whether a writer's lock, which no member has reported any more, ended with all its changes known to its master.
-    /// Its node must still be a member in the same incarnation (<c>Life</c>), or the writer may have crashed. And its
-    /// number must be above that of every lock that has ended uncleanly on that node.
+    /// Whether a writer's lock that no member has reported was released cleanly, so that no change of the value is
+    /// lost. The writer's node must still be a member in the same incarnation (<c>Life</c>), or the writer may have
+    /// crashed. The lock's number must also be above that of every lock that has ended uncleanly on that node.
     /// </summary>
     private bool WasReleasedCleanly(ProgramCall writer) =>
         view.Contains(writer.Node) && view.IncarnationOf(writer.Node) == writer.Life

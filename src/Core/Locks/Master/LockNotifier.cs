@@ -7,8 +7,9 @@ namespace Ocf.Locks;
 /// others.
 /// </summary>
 /// <remarks>
-/// A notice that a lock blocks others has the outcome <c>Wanted</c>, and invites the holder to give way. Each message
-/// is a <c>LockNews</c>, and is addressed by the node and number in the claim's id.
+/// A <see cref="LockClaim"/> is the master's record of one lock: the mode that it holds, the mode that it waits for, or
+/// both. A notice that a lock blocks others has the outcome <c>Wanted</c>, and invites the holder to give way. Each
+/// message is a <c>LockNews</c>, and is addressed by the node and number in the claim's id.
 /// </remarks>
 internal sealed class LockNotifier(LockOutbox outbox)
 {
@@ -23,19 +24,22 @@ internal sealed class LockNotifier(LockOutbox outbox)
     }
 
     /// <summary>
-    /// Reports a grant to the claim's node. The claim becomes a witness, whose copy of the value is guaranteed to be
-    /// the newest (see <see cref="ValueWitnesses"/>), if its mode allows that and the name has had no recent writer.
-    /// With <paramref name="isDelegated"/>, the grant also delegates the name: that node then grants the name itself.
+    /// Reports a grant to the claim's node. With <paramref name="isDelegated"/>, the grant also delegates the lock's
+    /// name, so that the claim's node grants locks on that name itself from now on.
     /// </summary>
     public void ReportGranted(MasteredName entry, LockClaim claim, Effects effects, bool isDelegated = false)
     {
         Invariant.That(claim is { Mode: not null, RequestedMode: null });
+
+        // Clients can store a value with a name. A "witness" is a lock whose copy of that value is guaranteed to be the
+        // newest (see ValueWitnesses). The grant appoints the claim as a witness if its mode allows that, and no lock
+        // that may write the value has come recently.
         var hasNoRecentWriter = entry.WriterActivity == WriterActivity.Calm;
         var isWitness = claim.CanBeWitness && hasNoRecentWriter;
         Invariant.That(!isWitness || !entry.Queue.HasWriter);
 
-        // A witness that is being dismissed is not appointed again by this grant. But the master must count it as a
-        // witness until its node confirms the dismissal, unless its new mode rules that out.
+        // A witness is dismissed when a writer arrives, and this grant does not appoint it again. But the master must
+        // count it as a witness until its node confirms the dismissal, unless the new mode cannot be a witness.
         var remainsWitness = claim.IsWitness && claim.CanBeWitness;
         claim.IsWitness = isWitness || remainsWitness;
         var decision = new LockNews(
@@ -44,7 +48,7 @@ internal sealed class LockNotifier(LockOutbox outbox)
         outbox.Add(claim.Id.Node, decision, effects);
     }
 
-    /// <summary>Notifies the holders that block a try-lock.</summary>
+    /// <summary>Notifies the holders that block a try-lock, which is a request that does not wait.</summary>
     public void NotifyOfTryLock(LockQueue queue, LockClaim claim, LockMode requestedMode, Effects effects)
     {
         Invariant.That(claim.RequestedMode is null);
@@ -65,7 +69,8 @@ internal sealed class LockNotifier(LockOutbox outbox)
     }
 
     /// <summary>
-    /// Notifies the ordinary holders, each only of modes that it has not been notified of since its grant.
+    /// Notifies the holders without the flag <c>NotifyOfEach</c>. Such a holder is notified only once of each
+    /// requested mode since its grant.
     /// </summary>
     private void NotifyOncePerMode(LockQueue queue, Effects effects)
     {

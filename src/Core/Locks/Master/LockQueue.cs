@@ -31,7 +31,7 @@ internal sealed class LockQueue
 
     public bool HasWaiter => NextWaiter is not null;
 
-    /// <summary>Whether any claim holds or waits for a mode in which it can change the value.</summary>
+    /// <summary>Whether any claim holds or waits for a mode that can change the value stored with the lock.</summary>
     public bool HasWriter => _granted.Exists(IsWriter) || _waiting.Exists(IsWriter);
 
     public IEnumerable<LockClaim> Waiters => _converting.Concat(_waiting);
@@ -149,12 +149,13 @@ internal sealed class LockQueue
     }
 
     /// <summary>
-    /// Whether a claim from another node may be added: it is not here yet, it is marked as a witness of the value (see
-    /// <see cref="ValueWitnesses"/>) only if it can be one, and the mode that it holds conflicts with no holder.
+    /// Whether a claim from a previous master may be added. The claim must not be here yet, and the mode that it holds
+    /// must conflict with no holder.
     /// </summary>
     public bool CanRestore(LockClaim claim)
     {
         if (Find(claim.Id) is not null) return false;
+        // A witness is a holder whose copy of the lock's value is known to be current (see ValueWitnesses).
         if (claim.IsWitness && !claim.CanBeWitness) return false;
         return claim.Mode is not { } mode || IsCompatibleWithHolders(claim, mode);
     }
@@ -171,8 +172,8 @@ internal sealed class LockQueue
     }
 
     /// <summary>
-    /// Returns the waiting claims, the strongest mode first. Of the new claims that want the whole name in the same
-    /// mode, only the first is returned, because the same holders block them all.
+    /// Returns the waiting claims, the strongest mode first. A claim locks either a range of the name or all of it. Of
+    /// the new claims that want all of it in the same mode, only the first is returned, as the same holders block them.
     /// </summary>
     public IEnumerable<LockClaim> GetDistinctWaiters()
     {
@@ -193,7 +194,8 @@ internal sealed class LockQueue
         Invariant.That(!queue.Contains(claim) && _granted.Count > 0);
         Invariant.That(claim.Mode is not { } heldMode || !mode.IsNoStrongerThan(heldMode));
 
-        // A claim does not go ahead of a conversion whose held mode blocks it, because they would wait for each other.
+        // HeadOfQueue asks for the first place in the queue. The claim does not get it if a queued claim holds a mode
+        // that blocks this request, because the two would then wait for each other.
         var goesToHead = claim.Flags.HasAny(LockFlags.HeadOfQueue) && !queue.Exists(each => each.Blocks(claim, mode));
         var isDeadlock = !goesToHead && _converting.Exists(each => claim.Blocks(each, each.RequestedMode));
         if (isDeadlock && !claim.Flags.HasAny(LockFlags.DemoteOnDeadlock | LockFlags.NoDeadlockWait))

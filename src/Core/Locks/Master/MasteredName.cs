@@ -93,7 +93,8 @@ internal sealed class MasteredName(string name)
         Invariant.That(DeferredOrders is null && (claim.CanBeWitness || !claim.IsWitness));
         Queue.Restore(claim);
         var isWriter = claim.Mode?.IsSoleWriter() == true || claim.RequestedMode?.IsSoleWriter() == true;
-        if (isWriter) WriterActivity = WriterActivity.Stirred; // A recent writer keeps witnesses from being appointed.
+        // Stirred means "a writer has asked recently", which keeps witnesses from being appointed.
+        if (isWriter) WriterActivity = WriterActivity.Stirred;
     }
 
     /// <summary>Removes and returns the deferred orders once all witnesses have resigned; until then, none.</summary>

@@ -4,10 +4,14 @@ using Ocf.Nodes;
 namespace Ocf.Locks;
 
 /// <summary>
-/// The names that a master has recalled and keeps, because several nodes use them (paper 4.5). Moving such a name with
-/// each client would cost more than keeping it. A name that becomes idle, or is used by only one node, may be delegated
-/// again.
+/// Tracks the lock names that several nodes use, so that their master does not delegate them (paper 4.5).
 /// </summary>
+/// <remarks>
+/// The master of a name is the member that grants the locks on it. If only n1 uses a name, the master delegates the
+/// granting to n1. When n2 asks for the name too, the master recalls it from n1 and adds it here, because moving it
+/// back and forth would cost more than granting centrally. A name that becomes idle, or is used by only one node, is
+/// forgotten, and may be delegated again.
+/// </remarks>
 internal sealed class SharedNames(ViewId view)
 {
     private const int MaxNames = 10_000;
@@ -23,6 +27,7 @@ internal sealed class SharedNames(ViewId view)
     public void Add(string name, NodeId requester, Effects effects)
     {
         Invariant.That(!Contains(name));
+        // Bound the memory. Forgetting a name is harmless: it only allows the name to be delegated again.
         if (_names.Count == MaxNames) _names.Clear();
         _names.Add(name, new NameUsage { LastRequester = requester, HasRequesterChanged = true });
         EnsureTimer(effects);

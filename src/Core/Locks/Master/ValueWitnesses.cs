@@ -4,14 +4,18 @@ using Ocf.Nodes;
 namespace Ocf.Locks;
 
 /// <summary>
-/// Keeps a lock's value valid across the loss of its master (paper 4.5). A holder whose mode allows a concurrent writer
-/// cannot know whether its copy of the value is the newest, unless the master has appointed it a <i>witness</i>
-/// (unrelated to quorum witnesses). The master admits no writer until it has dismissed all witnesses and their nodes
-/// have confirmed by resigning. That costs a round trip, so a name has witnesses only if it has had no writer recently.
+/// Keeps a lock's value valid across the loss of its master (paper 4.5). The value is the data that writers store with
+/// a lock's name, and the master is the member that grants the locks of that name.
+/// <para>
+/// After the master is lost, the value must come from the holders' copies. But a holder whose mode allows a concurrent
+/// writer cannot know whether its copy is the newest. So the master appoints such holders as <i>witnesses</i>
+/// (unrelated to quorum witnesses), whose copies are guaranteed to be current. Before it admits a writer, the master
+/// dismisses all witnesses, and waits until their nodes have confirmed by resigning. That costs a round trip, so a name
+/// has witnesses only if it has had no writer recently.
+/// </para>
 /// </summary>
 /// <remarks>
-/// The value is the data that writers store with a lock's name, and the master is the member that grants the name. The
-/// name's <see cref="WriterActivity"/> goes through this cycle:
+/// A name's <see cref="WriterActivity"/> goes through this cycle:
 /// <list type="number">
 /// <item>A writer asks for the name, which becomes <c>Stirred</c>. Any witnesses are dismissed, and requests wait in
 /// the name's <c>DeferredOrders</c> until all witnesses have resigned.</item>
@@ -30,7 +34,7 @@ internal sealed class ValueWitnesses(ViewId view, LockNotifier notifier)
     /// <summary>
     /// Dismisses the witnesses when a writer arrives, and queues requests in order until all have resigned.
     /// </summary>
-    /// <returns>False if the order can be carried out now.</returns>
+    /// <returns>True if the order (a node's lock request) was deferred; false if it can be carried out now.</returns>
     public bool TryDefer(MasteredName entry, NodeId from, LockOrder order, Effects effects)
     {
         // A release must not wait for the resignations, because the released lock may be a witness that will never send

@@ -7,6 +7,11 @@ namespace Ocf.Locks;
 /// The wait-for graph of locks, for deadlock detection (paper 4.5). A transaction continues only when all its locks are
 /// granted, so a request that waits for a granted lock also waits for every pending request of that lock's transaction.
 /// </summary>
+/// <remarks>
+/// A lock is identified by the client call that requested it (<c>ProgramCall</c>). The caller adds all locks and waits,
+/// and then calls <see cref="FindCycles"/>. For example, transaction A holds x and requests y, while B holds y and
+/// requests x. The two requests form a cycle, and one of them is refused.
+/// </remarks>
 internal sealed class WaitGraph
 {
     // What the clients' nodes have reported about each lock. Owner names the lock's transaction, and is empty if there
@@ -49,7 +54,8 @@ internal sealed class WaitGraph
         {
             var cycle = FindCycle(successors);
 
-            // Sorting in descending order puts the lowest priority last, and among equals the youngest transaction.
+            // Only a lock of a transaction can be the victim. Sorting in descending order puts the lowest priority
+            // last, and among equals the youngest transaction.
             var candidates = cycle.Where(id => _locks.TryGetValue(id, out var reported) && reported.Owner != "");
             var victim = candidates.OrderByDescending(id => (_locks[id].Priority, GetTransactionAge(_locks[id].Owner)))
                 .LastOrDefault();
@@ -77,14 +83,15 @@ internal sealed class WaitGraph
         var successors = new SortedSet<ProgramCall>();
         foreach (var blocker in _waits[waiting])
         {
-            // If the blocker itself waits, assume that only its grant is needed, and not the end of its transaction, as
-            // for a reader queued behind another reader. If the two modes do conflict, a later search finds that.
+            // The blocker is waiting itself. Assume that this lock needs only the blocker's grant, as when one reader
+            // is queued behind another. If their modes conflict, a later search sees that once the blocker is granted.
             if (_waits.ContainsKey(blocker))
             {
                 successors.Add(blocker);
                 continue;
             }
 
+            // A granted lock without a transaction depends on no other request, so the chain of waits ends here.
             if (!_locks.TryGetValue(blocker, out var reported) || reported.Owner == "") continue;
 
             // The blocker is granted, so the wait ends only after all pending requests of its transaction.

@@ -18,6 +18,8 @@ public sealed partial record NameRecalled(
 /// </summary>
 /// <param name="Delegation">The fencing token of the grant that delegated the name to the sender.</param>
 /// <param name="Last">An upper bound on the fencing tokens that the sender has issued.</param>
+/// <param name="IsLast">Whether this is the last part of the return. It is unrelated to <c>Last</c>.</param>
+/// <param name="Value">The value that is stored with the name, which the holders of its locks read and write.</param>
 /// <param name="Locks">The locks of the sender's clients, with the waiting ones in queue order.</param>
 [Wire(13, 13), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -35,7 +37,8 @@ public sealed partial record NameReturned(
 
     private bool IsPlausibleLock(ReturnedLock returned)
     {
-        if (returned.Token > Last) return false;
+        var highestIssuedToken = Last;
+        if (returned.Token > highestIssuedToken) return false;
 
         // A lock has a token exactly if it was granted.
         var isGranted = returned.Mode is not null;
@@ -44,15 +47,25 @@ public sealed partial record NameReturned(
 
         // A waiting lock must have a request number, and any other lock must be granted.
         var isWaiting = returned.Wanted is not null;
-        return isWaiting ? returned.Asked > 0 : isGranted;
+        var requestNumber = returned.Asked;
+        return isWaiting ? requestNumber > 0 : isGranted;
     }
 }
 
 /// <summary>A lock that a client holds or waits for, as a delegate returns it to the name's master.</summary>
 /// <param name="Number">Identifies the lock within that incarnation of its node.</param>
 /// <param name="Mode">The granted mode; null if the lock has never been granted.</param>
+/// <param name="Token">The fencing token of the grant; zero if the lock has never been granted.</param>
+/// <param name="Range">The part of the name that the lock covers; null for all of it.</param>
 /// <param name="Wanted">The mode that the lock waits for; null if it is not waiting.</param>
-/// <param name="Notified">A bit for each mode that its client need not be notified of again.</param>
+/// <param name="Notified">
+/// A holder is notified when its lock blocks another client's request. This mask has a bit for each of the six lock
+/// modes, which is set if the holder need not be notified again of requests for that mode.
+/// </param>
+/// <param name="IsWitness">
+/// Whether the lock keeps an up-to-date copy of the name's value. This is unrelated to a quorum witness.
+/// </param>
+/// <param name="Signal">A number from the client, which is passed to the holders that block its request.</param>
 /// <param name="Asked">
 /// The sequence number of the lock's last request, which grows with each request for the name.
 /// </param>

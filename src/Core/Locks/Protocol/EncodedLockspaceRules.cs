@@ -25,8 +25,8 @@ internal readonly record struct EncodedLockspaceRules(Payload Content)
     public bool IsRestricted => Content.Bytes.Span[2] != Zero;
 
     /// <summary>
-    /// The masters, one character each (see <see cref="DecodeNode"/>). A node that appears twice gets twice as many
-    /// names.
+    /// The masters, one character each (see <see cref="DecodeNode"/>). Lock names are spread over this list, so a node
+    /// that appears twice is the master of twice as many lock names.
     /// </summary>
     public string Masters => Encoding.ASCII.GetString(Content.Bytes.Span[3..]);
 

@@ -59,6 +59,7 @@ public sealed partial record LocksListed(
     [Max(NodeSet.Capacity, 255)] IReadOnlyList<string> AwaitedNodes,
     bool IsTooEarly = false) : ClientAnswer
 {
+    /// <summary>The most locks in one answer, from all nodes together.</summary>
     public const int MaxLocks = 800;
 }
 
@@ -67,6 +68,8 @@ public sealed partial record LocksListed(
 /// <param name="Node">The node of the client.</param>
 /// <param name="Number">Identifies the lock within its node.</param>
 /// <param name="Mode">The granted mode; null if the lock has not been granted yet.</param>
+/// <param name="Token">The fencing token of the lock.</param>
+/// <param name="IsOrphan">Whether the lock's client has ended. Such a lock stays until it is adopted or purged.</param>
 /// <param name="Wanted">The mode that the lock waits for; null if it is not waiting.</param>
 /// <param name="Waits">How long the lock has waited. For a deadlock victim, how long ago it was refused.</param>
 /// <param name="Text">The client's description of itself.</param>

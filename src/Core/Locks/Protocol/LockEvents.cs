@@ -9,8 +9,8 @@ namespace Ocf.Locks;
 /// <param name="Names">How many lock names the master has recovered.</param>
 /// <param name="Stale">How many of these names have a value that may be stale.</param>
 /// <param name="Witnessed">
-/// How many have a value that is known to be the newest only because a holder was its witness; see
-/// <see cref="ValueWitnesses"/>.
+/// How many of these names have a value that is known to be the newest only because a lock holder kept a copy of it for
+/// the previous master; see <see cref="ValueWitnesses"/>.
 /// </param>
 public sealed record LockMasterOpened(ViewId View, int Names, int Stale, int Witnessed) : TopicNews
 {

@@ -1,15 +1,16 @@
 namespace Ocf.Locks;
 
 /// <summary>
-/// How a request deviates from the usual rules (paper 4.5). Each comment begins with the flag's name in libdlm, if it
-/// has one.
+/// Options that change how a lock request is queued and granted. Each comment begins with the flag's name in libdlm,
+/// the library of Linux's distributed lock manager, if it has one. A conversion is a request to change the mode of a
+/// lock that the client already holds.
 /// </summary>
 [Flags]
 public enum LockFlags : uint
 {
     None = 0,
 
-    /// <summary>QUECVT: a conversion to a stronger mode does not pass the conversions that wait.</summary>
+    /// <summary>QUECVT: a conversion to a stronger mode queues behind the conversions that already wait.</summary>
     QueueConversion = 1,
 
     /// <summary>
@@ -27,7 +28,7 @@ public enum LockFlags : uint
     /// <summary>NOORDER: the request is granted as soon as the holders allow it, whatever else waits.</summary>
     NoOrder = 16,
 
-    /// <summary>EXPEDITE: a new lock in mode <see cref="LockMode.Null"/> passes the queues.</summary>
+    /// <summary>EXPEDITE: a new lock in mode <see cref="LockMode.Null"/> is granted without queueing.</summary>
     Expedite = 32,
 
     /// <summary>ALTPR: if the holders do not allow the mode, <see cref="LockMode.ProtectedRead"/> will do.</summary>
@@ -42,16 +43,18 @@ public enum LockFlags : uint
     /// <summary>ORPHAN: takes over an orphan of this node that has the same name, mode and range.</summary>
     Adopt = 512,
 
-    /// <summary>NODLCKWT: the client goes on while the request waits, so the wait is part of no deadlock.</summary>
+    /// <summary>NODLCKWT: deadlock detection ignores this wait, because the client keeps working meanwhile.</summary>
     NoDeadlockWait = 1024,
 
-    /// <summary>NODLCKBLK: the client gives way when it is notified, so the lock is part of no deadlock.</summary>
+    /// <summary>NODLCKBLK: deadlock detection ignores this lock, because its holder gives way when notified.</summary>
     NoDeadlockBlock = 2048,
 
-    /// <summary>IVVALBLK: a writer marks the value as stale instead of leaving a new one.</summary>
+    /// <summary>IVVALBLK: a writer marks the lock's value block as stale instead of storing a new value.</summary>
     InvalidateValue = 4096,
 
-    /// <summary>The holder is notified of each request that it keeps waiting, not only of stronger modes.</summary>
+    /// <summary>
+    /// The holder is notified of every request that its lock blocks, and not only of requests for stronger modes.
+    /// </summary>
     NotifyOfEach = 8192,
 }
 

@@ -13,9 +13,14 @@ namespace Ocf.Locks;
 /// <item>The master announces with <c>MasterOpen</c> that it grants locks from now on.</item>
 /// <item>Members send requests in <c>LocksOrdered</c>, and the master answers with <c>LocksDecided</c>.</item>
 /// </list>
-/// A name's <i>value</i> is data that its writers store with it. A <i>witness</i> is a lock whose copy of the value is
-/// guaranteed to be the newest. A <i>lockspace</i> is a separate namespace of locks, and a <i>token</i> is the fencing
-/// token of a grant.
+/// <para>
+/// A name's <i>value</i> is data that clients store with the name. A <i>writer</i> is a lock that may change the value.
+/// A <i>witness</i> is here not a quorum witness, but a lock whose copy of the value is guaranteed to be the newest.
+/// Before the master admits a writer, it <i>dismisses</i> the witnesses, and waits until each has confirmed that.
+/// </para>
+/// <para>
+/// A <i>lockspace</i> is a separate namespace of locks, and a <i>token</i> is the fencing token of a grant.
+/// </para>
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record LockMessage : Message
@@ -37,7 +42,9 @@ public abstract record PostedMessage : LockMessage
     internal override bool IsPlausible => Serial > 0;
 }
 
-/// <summary>Asks a master to recover its locks and open, because a client on the sender has a request for it.</summary>
+/// <summary>
+/// Asks a master to collect the members' locks and start granting, because a client on the sender has a request for it.
+/// </summary>
 [Wire(13, 0), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record MasterWanted(ViewId View) : LockMessage
@@ -50,7 +57,7 @@ public sealed partial record MasterWanted(ViewId View) : LockMessage
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record MasterOpen(ViewId View) : LockMessage;
 
-/// <summary>A new master asks a member for its clients' locks on the names of that master.</summary>
+/// <summary>A new master asks a member for the locks that the member's clients hold on the master's names.</summary>
 /// <param name="From">The offset of the first item to send. The master already has the items before it.</param>
 [Wire(13, 2), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -65,10 +72,11 @@ public sealed partial record LocksWanted(ViewId View, [Max(int.MaxValue)] int Fr
 /// <param name="From">The offset that was requested.</param>
 /// <param name="Next">Where the next part begins.</param>
 /// <param name="Locks">The granted locks of the member's clients.</param>
-/// <param name="Values">What the member knows as the former master of these names.</param>
+/// <param name="Values">The values of the names whose master the member was in an earlier view.</param>
 /// <param name="LastSpoilt">
-/// The highest number of a lock on the member that ended with changes that its master may not know. Each writer with a
-/// greater number still exists, or was released cleanly.
+/// The highest number of a lock on the member that ended uncleanly, so that its master may have missed a change of the
+/// value; zero if there is none. If a writer with a greater number has ended, the new master knows that it was released
+/// cleanly.
 /// </param>
 [Wire(13, 3), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -117,8 +125,8 @@ public readonly partial record struct BroughtValue(
 
 /// <summary>A batch of requests from a member's clients to a master.</summary>
 /// <param name="Last">
-/// An upper bound on the tokens that the member has seen. It keeps tokens growing even if a lockspace is created again
-/// with other masters.
+/// An upper bound on the fencing tokens that the member has seen. The master grants greater tokens, so that tokens keep
+/// growing even if a lockspace is created again with other masters.
 /// </param>
 [Wire(13, 4), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -144,7 +152,7 @@ public enum LockOrderKind
     Abandon,
 
     /// <summary>
-    /// Confirms that the lock is no longer a witness, and no longer trusts its value to be the newest.
+    /// Confirms a dismissal: the lock is no longer a witness, and no longer trusts its value to be the newest.
     /// </summary>
     Resign,
 }
@@ -154,9 +162,15 @@ public enum LockOrderKind
 /// <param name="Number">Identifies the lock within the sending node.</param>
 /// <param name="Range">The part of the name that the lock covers; null for all of it.</param>
 /// <param name="Signal">A number from the client, which is passed to the holders that block this request.</param>
-/// <param name="IsTry">The request must not wait. For a lockspace: no client may have it open yet.</param>
+/// <param name="IsTry">
+/// The request must not wait. In a request that opens a lockspace, it means that no client may have the lockspace open
+/// yet.
+/// </param>
 /// <param name="Value">The value that a writer stores, or the rules of a lockspace; null for no change.</param>
-/// <param name="Newest">The newest value, if the lock knows it and ends before its master is open.</param>
+/// <param name="Newest">
+/// The name's newest value. It is sent only if a lock that knows this value ends before its master has sent
+/// <c>MasterOpen</c>.
+/// </param>
 [Wire]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct LockOrder(
@@ -196,12 +210,14 @@ public sealed partial record LocksDecided(
         each => each.Delegated == "" || (each.Outcome == LockOutcome.Granted && LockKey.IsValidKey(each.Delegated)));
 }
 
-/// <summary>One decision or notification from a master about a lock.</summary>
+/// <summary>
+/// One message from a master about a lock: a decision such as a grant, or a notification that the lock blocks another.
+/// </summary>
 /// <param name="Number">Identifies the lock within the receiving node.</param>
 /// <param name="Mode">In a grant, the granted mode. In a notification, the mode that another lock waits for.</param>
 /// <param name="Delegated">
-/// The name of the lock if it is delegated with this grant, so that the receiver grants that name itself from now on;
-/// otherwise empty.
+/// Empty unless the grant also delegates the lock's name, and then that name. Delegation means that the receiving node
+/// grants locks on the name itself from now on.
 /// </param>
 /// <param name="IsWitness">Whether the granted value stays the newest until the master dismisses the lock.</param>
 /// <param name="Signal">In a notification, the <c>Signal</c> of the order that this lock blocks.</param>
@@ -232,21 +248,22 @@ public sealed partial record LockListTold(
     ViewId View, ulong Number, [Max(ListLocks.MaxLocks)] IReadOnlyList<LockSeen> Locks) : LockMessage;
 
 /// <summary>
-/// Asks for an acknowledgement of the sequenced messages that the sender has sent in this view, up to the count.
+/// Asks the receiver to acknowledge the first <c>Count</c> sequenced messages (<see cref="PostedMessage"/>) that the
+/// sender has sent to it in this view.
 /// </summary>
 [Wire(13, 14), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LockReceiptWanted(ViewId View, ulong Count) : LockMessage;
 
-/// <summary>Acknowledges the sequenced messages up to the count, so that more may follow.</summary>
+/// <summary>Acknowledges the first <c>Count</c> sequenced messages, so that more may follow.</summary>
 [Wire(13, 15), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LockReceipt(ViewId View, ulong Count) : LockMessage;
 
-/// <summary>The timer for asking again the masters that are not open.</summary>
+/// <summary>The timer for repeating <c>MasterWanted</c> to the masters that have not sent <c>MasterOpen</c>.</summary>
 internal sealed record MastersDue(ViewId View, int Attempt) : Alarm;
 
-/// <summary>The timer for asking again the members that have not reported their locks.</summary>
+/// <summary>The timer for repeating <c>LocksWanted</c> to the members that have not reported their locks.</summary>
 internal sealed record IntakeDue(ViewId View, int Attempt) : Alarm;
 
 /// <summary>The timer for sending the current batch of lock messages.</summary>
@@ -259,6 +276,7 @@ internal sealed record LockPostDue : Alarm
 /// <param name="Number">The number of the lock.</param>
 /// <param name="Turn">The sequence number of the request.</param>
 /// <param name="IsAfterGrace">
-/// Whether this is the second timer, which ends the wait for the master to confirm that the request is withdrawn.
+/// False for the request's own timeout, after which the request is withdrawn. True for a second timer, which limits the
+/// wait for the master to confirm the withdrawal.
 /// </param>
 internal sealed record LockPatienceOver(ulong Number, ulong Turn, Instant Deadline, bool IsAfterGrace = false) : Alarm;

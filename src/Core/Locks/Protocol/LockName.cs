@@ -18,6 +18,7 @@ public static class LockName
     {
         ArgumentOutOfRangeException.ThrowIfZero(bytes.Length);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(bytes.Length, LockLimits.BinaryName);
+        // The empty text is no valid name, so bytes that are not UTF-8 are encoded below.
         var text = Utf8.IsValid(bytes) ? Encoding.UTF8.GetString(bytes) : "";
 
         // A name that itself begins with the prefix is encoded too, or it could equal the encoding of other bytes.

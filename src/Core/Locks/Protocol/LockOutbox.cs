@@ -10,11 +10,19 @@ namespace Ocf.Locks;
 /// </summary>
 /// <remarks>
 /// <para>
-/// An item is an <i>order</i> (a request to the master that grants a name), a master's <i>decision</i>, or a message
-/// that recalls or returns a delegated name. Items wait in a list for each node until <see cref="Flush"/> packs them
-/// into messages. These wait in the node's backlog until the window has room, and get their serial number when they are
-/// sent. A <i>receipt</i> acknowledges all messages up to a serial, which makes room in the window, and also proves
-/// that a master has received a release. This class also checks the serials of incoming messages.
+/// Each lock name has a <i>master</i>, the member that grants its locks. A master may delegate a name to another node,
+/// and recall it later. An item is an <i>order</i> (a request to a master), a master's <i>decision</i>, or a message
+/// that recalls or returns a delegated name. An item passes through these stages:
+/// <list type="number">
+/// <item>It waits in a list for its destination, until <see cref="Flush"/> packs the list into messages.</item>
+/// <item>The message waits in the destination's backlog, until the window has room.</item>
+/// <item>The message gets its sequence number (<i>serial</i>) and is sent.</item>
+/// <item>
+/// The destination acknowledges all messages up to a serial with a <i>receipt</i>. That makes room in the window, and
+/// proves that a master has received the releases in those messages.
+/// </item>
+/// </list>
+/// This class also checks the serials of incoming messages.
 /// </para>
 /// This folder holds the requests, messages and values that the clients and masters of locks share. <c>LockKey</c>
 /// identifies a lock, <c>LockMasterSelector</c> chooses its master, and <c>LockOutbox</c> sends the messages.
@@ -35,7 +43,7 @@ internal sealed class LockOutbox(NodeId self)
     private NodeSet _destinations;
     private bool _isFlushScheduled;
 
-    // The view of the last flush, which requests for receipts name.
+    // The view of the last flush. Each request for a receipt carries it.
     private ViewId _view;
 
     // The masters that have not yet given a receipt for the last release that was sent to them.
@@ -95,7 +103,7 @@ internal sealed class LockOutbox(NodeId self)
     }
 
     /// <summary>Packs the queued items into messages, and sends as many as the windows allow.</summary>
-    /// <param name="lastToken">The greatest token that this node has issued or seen.</param>
+    /// <param name="lastToken">The greatest fencing token that this node has issued or seen.</param>
     public void Flush(ViewId view, ulong lastToken, Effects effects)
     {
         Invariant.That(_isFlushScheduled && !_destinations.Contains(self));
@@ -151,7 +159,10 @@ internal sealed class LockOutbox(NodeId self)
         effects.ReportInconsistent(from, message);
     }
 
-    /// <summary>Whether a receipt acknowledges something new, and no more than this node has asked for.</summary>
+    /// <summary>
+    /// Whether a receipt acknowledges something new, and no more than this node has asked for. A receipt's
+    /// <c>Count</c> is the serial of the last message that it acknowledges.
+    /// </summary>
     public bool IsExpectedReceipt(NodeId from, LockReceipt receipt) =>
         receipt.Count > GetPeer(from).AcknowledgedSerial && receipt.Count <= GetPeer(from).ReceiptRequestedSerial;
 

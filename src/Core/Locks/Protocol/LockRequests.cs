@@ -6,6 +6,11 @@ namespace Ocf.Locks;
 /// A client's request about its own locks. These requests share a connection, so one can refer to another by its call
 /// number.
 /// </summary>
+/// <remarks>
+/// The lock manager follows the model of the Linux DLM. A "master" is the node that decides the requests for a name. A
+/// "lockspace" is a separate namespace of locks, and a lock may also have a parent lock. A lock carries a small "value"
+/// that its holders share. An "orphan" is a persistent lock whose client has ended.
+/// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record LockRequest : ClientRequest
 {
@@ -20,19 +25,21 @@ public abstract record LockRequest : ClientRequest
 /// call, dies, or its node ends. Child locks end with it, except for persistent ones, which become orphans.
 /// </summary>
 /// <param name="Patience">
-/// The timeout, to which up to 0.4 s are added for the master. Zero means no waiting. A negative value, or one above a
-/// day, means no limit.
+/// The timeout. The answer may come up to 0.4 s later, while the node waits for the master. Zero means no waiting. A
+/// negative value, or one above a day, means no limit.
 /// </param>
 /// <param name="Text">The client's description of itself, which others can read.</param>
 /// <param name="Owner">
 /// The transaction for which the client takes the lock. If owners wait for each other in a cycle, one of them is
 /// notified of the deadlock. Empty excludes the lock from deadlock detection.
 /// </param>
-/// <param name="Flags">The sum of its <see cref="LockFlags"/>, whose numbers the page about locks lists.</param>
+/// <param name="Flags">The bitwise combination of the request's <see cref="LockFlags"/>.</param>
 /// <param name="Parent">The call that took its parent lock, or opened its lockspace; zero for none.</param>
-/// <param name="Range">Absent for the whole name.</param>
-/// <param name="Priority">Of requests that wait for each other in a cycle, one with the lowest is refused.</param>
-/// <param name="Signal">Any number. The holders that keep the lock waiting find it in their notification.</param>
+/// <param name="Range">The range to lock within the name; null to lock the whole name.</param>
+/// <param name="Priority">In a deadlock, a request with the lowest priority is the one that is refused.</param>
+/// <param name="Signal">
+/// A number of the client's choice. It is passed to the holders that block this request, in their notification.
+/// </param>
 /// <param name="BinaryName">The name as arbitrary bytes. If it is set, <c>Name</c> is empty.</param>
 [Wire(13, 16), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -170,13 +177,13 @@ public enum LockOutcome
     Demoted,
 
     /// <summary>
-    /// Only between nodes: the lock becomes a witness of the value, which means that its copy of the value is the
-    /// newest until it is dismissed.
+    /// Only between nodes: the master appoints the lock as a witness of the value. The lock's copy of the value then
+    /// counts as the newest, until the lock is <see cref="Dismissed"/>. This is unrelated to a quorum witness.
     /// </summary>
     Appointed,
 
     /// <summary>
-    /// Only between nodes: a writer waits until the lock confirms that it is no longer a witness of the value.
+    /// Only between nodes: the lock is no longer a witness of the value. A writer waits until the lock confirms that.
     /// </summary>
     Dismissed,
 }
@@ -189,7 +196,9 @@ public enum LockOutcome
 /// The fencing token, which is greater than that of every earlier holder of the name. Storage that has seen a greater
 /// token can reject requests that carry this one.
 /// </param>
-/// <param name="WasDemoted">The lock had a weaker mode while it waited: what the client has read may be old.</param>
+/// <param name="WasDemoted">
+/// The lock was lowered to a weaker mode while it waited, so data that the client read earlier may be stale.
+/// </param>
 /// <param name="Why">For an invalid request, the reason in human-readable form.</param>
 /// <param name="Signal">In a notification, the signal of the blocked request.</param>
 [Wire(13, 18), Since(2)]

@@ -7,7 +7,7 @@ namespace Ocf.Locks;
 /// The lock value block (paper 4.5): a few bytes about the protected data, which a writing holder passes to later
 /// holders.
 /// </summary>
-/// <param name="Version">The token of the holder that wrote it; zero if nobody has.</param>
+/// <param name="Version">The fencing token of the holder that wrote the value; zero if nobody has.</param>
 /// <param name="IsStale">
 /// The protected data may have changed since, because a holder that could write has ended without releasing the lock.
 /// </param>
@@ -21,7 +21,10 @@ public readonly partial record struct LockValue(
     /// <summary>The content decoded as UTF-8. Invalid bytes are replaced by U+FFFD.</summary>
     public string Text => Encoding.UTF8.GetString(Content.Bytes.Span);
 
-    /// <summary>The value after a conversion by the writer that has this token.</summary>
+    /// <summary>
+    /// Returns the value after a writer has converted its lock, that is, changed the lock's mode. A conversion may
+    /// write new content, or mark the value as stale. Either sets the version to the writer's <paramref name="token"/>.
+    /// </summary>
     /// <param name="content">The new content; null keeps the current content.</param>
     internal LockValue AfterConversion(Payload? content, LockFlags flags, ulong token)
     {
@@ -40,16 +43,22 @@ public readonly partial record struct LockValue(
 }
 
 /// <summary>Limits of the lock service: the maximum lengths of texts in bytes, and maximum counts.</summary>
+/// <remarks>
+/// A lockspace is a namespace for locks. A master is a node that queues and grants the requests for a lock.
+/// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class LockLimits
 {
+    /// <summary>The length of a lock's name.</summary>
     public const int Name = 128;
+
+    /// <summary>The length of the content of a <see cref="LockValue"/>.</summary>
     public const int Value = 64;
 
     /// <summary>The length of a binary lock name (see <see cref="LockName"/>).</summary>
     public const int BinaryName = 64;
 
-    /// <summary>The name of a lockspace.</summary>
+    /// <summary>The length of a lockspace's name.</summary>
     public const int Space = 64;
 
     /// <summary>
@@ -58,10 +67,10 @@ public static class LockLimits
     /// </summary>
     public const int Key = 255;
 
-    /// <summary>The most masters that a lockspace names.</summary>
+    /// <summary>The most nodes that a lockspace may list as its masters.</summary>
     public const int Masters = 16;
 
-    /// <summary>The most locks that the clients on one node have or want.</summary>
+    /// <summary>The most locks that the clients on one node hold or wait for.</summary>
     public const int OnNode = 250_000;
 
     /// <summary>
@@ -70,7 +79,7 @@ public static class LockLimits
     /// </summary>
     public const int OnName = 1024;
 
-    /// <summary>All <see cref="LockFlags"/> together: the bit of the highest flag, and every lower bit.</summary>
+    /// <summary>The mask of all <see cref="LockFlags"/>: the bit of the highest flag, and every lower bit.</summary>
     public const uint Flags = 2 * (uint)LockFlags.NotifyOfEach - 1;
 
     /// <summary>The length of a client's description of itself.</summary>

@@ -8,7 +8,8 @@ namespace Ocf.Locks;
 /// exists while a client on any node has it open, or a dead client has left a lock (an orphan) in it.
 /// </summary>
 /// <param name="Rules">
-/// The lockspace is created with these rules, or must have them. Absent: it must exist, and may have any rules.
+/// The lockspace is created with these rules or, if it exists, must have them. If null, the lockspace must exist, and
+/// may have any rules.
 /// </param>
 /// <param name="IsNew">Whether the lockspace must not exist yet.</param>
 /// <param name="IsAdministrator">

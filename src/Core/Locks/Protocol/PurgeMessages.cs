@@ -4,10 +4,13 @@ using Ocf.Nodes;
 namespace Ocf.Locks;
 
 /// <summary>
-/// Releases orphaned locks and their children on the members (paper 4.5). If a released lock was held in a mode that
-/// can write, its value is marked stale. Locks of clients that are still running are not affected.
+/// A client's request to release orphans on all members (paper 4.5). An orphan is a lock that has outlived its client.
+/// Its child locks are released with it. If a released lock was held in a mode that can write, the value stored with
+/// the lock is marked stale.
 /// </summary>
-/// <param name="Parent">The call that opened the orphans' lockspace, or took a lock above them; zero for none.</param>
+/// <param name="Parent">
+/// Where to search: the number of the client's call that opened a lockspace or acquired a parent lock; zero for none.
+/// </param>
 /// <param name="Name">A filter: if not empty, only the locks of this name and those below it are released.</param>
 /// <param name="Node">A filter: if not empty, only the locks on this node are released.</param>
 /// <param name="Text">
@@ -35,6 +38,7 @@ public sealed partial record LocksPurged([Max(int.MaxValue)] int Count) : Client
 
 /// <summary>A member asks another member to release its orphans with the given key or below that key.</summary>
 /// <param name="Number">The sequence number of this request within the sender's incarnation.</param>
+/// <param name="IsOnlyBelow">True to release only the descendants of the key, and not the locks with that key.</param>
 /// <param name="Text">A filter on the client description, as in <c>PurgeLocks</c>.</param>
 [Wire(13, 27), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]

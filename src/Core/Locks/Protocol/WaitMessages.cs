@@ -4,6 +4,11 @@ using Ocf.Nodes;
 
 namespace Ocf.Locks;
 
+// The messages of deadlock detection, in their order:
+// 1. A node whose lock request has waited long (LongWaitDue) sends DeadlockSuspected to the coordinator.
+// 2. The coordinator sends WaitsWanted to the members, and each answers with WaitsTold.
+// 3. If the combined wait-for graph has a cycle, the coordinator names a victim in DeadlockFound.
+
 /// <summary>Asks the coordinator to search for a deadlock, because a transaction has waited for a long time.</summary>
 [Wire(13, 8), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -22,7 +27,7 @@ public sealed partial record WaitsWanted(ViewId View, ulong Round) : LockMessage
 /// A member's part of the wait-for graph. Items beyond the limits are reported later, once others have been granted.
 /// </summary>
 /// <param name="Locks">The locks of the member's clients that wait or belong to a transaction.</param>
-/// <param name="Waits">The waits on the names that the member is the master of.</param>
+/// <param name="Waits">The waits for the lock names that the member masters, that is, whose queues it keeps.</param>
 [Wire(13, 10), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record WaitsTold(
@@ -54,7 +59,10 @@ public readonly partial record struct OwnedLock(
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct LockWait(ProgramCall Waiting, ProgramCall For);
 
-/// <summary>Names the victim of a deadlock, whose request is to be refused if it still waits.</summary>
+/// <summary>
+/// Names the victim of a deadlock by the <c>Number</c> and <c>Turn</c> of its <see cref="OwnedLock"/>. That request is
+/// to be refused if it still waits.
+/// </summary>
 /// <param name="Cycle">The transactions in the cycle, for display.</param>
 [Wire(13, 11), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]

@@ -36,7 +36,10 @@ internal sealed class ChangeHistory(ComponentContext context, Func<long> readWal
 
     public string SelfName => context.Configuration.NameOf(context.Self);
 
-    /// <summary>How often each kind has occurred. Gaps and the kinds that only monitors add are left out.</summary>
+    /// <summary>
+    /// How often each kind of change has occurred. Only the kinds that a node records are listed, and not the markers
+    /// of gaps in the history or the kinds that a monitoring process adds.
+    /// </summary>
     public IEnumerable<EventCount> Counts =>
         from kind in Enum.GetValues<ChangeKind>()
         where kind is >= ChangeKind.DaemonStarted and <= ChangeKind.ConfigurationChanged
@@ -78,8 +81,9 @@ internal sealed class ChangeHistory(ComponentContext context, Func<long> readWal
             if (withAttributes || change.Kind != ChangeKind.AttributeChanged) changes.Add(change);
         }
 
+        var missedCount = startAfter - after;
         return new ChangeBatch(
-            SelfName, context.Self.Index, Incarnation, PreviousIncarnation, startAfter - after, last, changes);
+            SelfName, context.Self.Index, Incarnation, PreviousIncarnation, missedCount, last, changes);
     }
 
     private static string Truncate(string text) => text.Length <= WireBounds.Text ? text : text[..WireBounds.Text];

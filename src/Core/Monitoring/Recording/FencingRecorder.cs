@@ -60,7 +60,8 @@ internal sealed class FencingRecorder(ChangeHistory history)
             case DeviceCheckEnded check:
                 _lastChecks[check.Device] = (now, check.Works);
 
-                // Record each first result after a restart: the previous incarnation may have reported a failure.
+                // A result is normally recorded only when it changes (DeviceDoubted, below). After a restart, the first
+                // result is recorded too, because the previous incarnation may have recorded a failure that is over.
                 var hasRestarted = history.PreviousIncarnation != 0;
                 if (hasRestarted && !_reportedChecks.Contains(MakeCheckKey(check.Device, check.By)))
                     RecordCheck(check.Device, check.By, hasFailed: !check.Works);

@@ -110,9 +110,10 @@ internal sealed class InstanceRecorder(ChangeHistory history, IAgentRunner agent
     /// </summary>
     private bool ShouldRecordResult(AgentCall call, AgentReply reply, int expectedExitCode)
     {
-        // A reload, which is a call that carries the previous definition. The result "unimplemented" means that the
-        // node has refused it without running the agent, so there is nothing to record.
-        if (call.Former is not null) return !AgentVerdict.Exited(reply, AgentVerdict.Unimplemented);
+        // Only a reload carries the resource's previous definition. If its result is "unimplemented", the node has
+        // refused the reload without running the agent, so there is nothing to record.
+        var isReload = call.Former is not null;
+        if (isReload) return !AgentVerdict.Exited(reply, AgentVerdict.Unimplemented);
         if (call.Action is not (AgentAction.Monitor or AgentAction.Notify)) return true;
         var isRecurring = call.Interval != TimeSpan.Zero;
         if (!isRecurring) return !AgentVerdict.Exited(reply, expectedExitCode);
@@ -121,6 +122,7 @@ internal sealed class InstanceRecorder(ChangeHistory history, IAgentRunner agent
             results = [];
             _lastMonitorResults[call.Definition.Id] = results;
         }
+
         if (results.TryGetValue(call.Interval, out var last) && last == (reply.Outcome, reply.ExitCode)) return false;
         results[call.Interval] = (reply.Outcome, reply.ExitCode);
         return true;

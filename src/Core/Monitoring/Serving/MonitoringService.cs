@@ -8,8 +8,8 @@ namespace Ocf.Monitoring;
 /// client: if a client does not read, its call is dropped, and the client later resumes from the history.
 /// </summary>
 /// <remarks>
-/// This folder answers those clients. <c>MonitoringService</c> is the component for the role <c>IMonitoring</c>, and
-/// <c>InventoryReader</c> collects the inventory from the other components.
+/// <c>InventoryReader</c> collects the inventory from the other components. A watcher is a client with an open
+/// <c>WatchChanges</c> call. It gets each new change, and an empty batch as a heartbeat while nothing changes.
 /// </remarks>
 internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : IMonitoring, IDescribed
 {
@@ -42,6 +42,10 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
             Commands = [typeof(ChangesRecorded), typeof(CallEnded)],
         };
 
+    /// <summary>
+    /// Connects the service to the node's history. <paramref name="post"/> queues an event for this component, so that
+    /// a new change is sent to the watchers in a later step.
+    /// </summary>
     public void Attach(ChangeRecorder recorder, Func<LatencySummary> syncLatency, Action<Event> post)
     {
         _recorder = recorder;

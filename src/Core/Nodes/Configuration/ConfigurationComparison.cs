@@ -6,8 +6,8 @@ namespace Ocf.Nodes;
 
 /// <summary>
 /// Finds the first setting in which another node's configuration differs (paper 4.7), so that the administrator can fix
-/// it. A hash shows only that there is a difference. The comparison works without established contact, because nodes
-/// that differ in vital settings, those on which all nodes must agree, exclude each other.
+/// it. The hash in a heartbeat shows only that there is a difference. Nodes that differ in a vital setting, on which
+/// all nodes must agree, exclude each other. So the comparison also works between nodes that are not in contact.
 /// </summary>
 /// <remarks>
 /// A node fetches the other's settings page by page until it finds the first difference. It asks again with each of the
@@ -97,8 +97,8 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
         ref var comparison = ref _comparisons[differs.Node.Index];
         if (comparison?.Incarnation != differs.Incarnation)
         {
-            // If the peer runs an incompatible release, Release explains that, and is the whole difference. Otherwise
-            // it is empty, which as a Difference means "not known yet".
+            // Release is empty unless the peer runs an incompatible release, and then describes that as the difference.
+            // An empty Difference means "not known yet".
             var result = new ConfigurationDiffers(
                 differs.Node, differs.IsKeptOut, Difference: differs.Release, IsRelease: differs.Release != "");
             comparison = new Comparison(differs.Incarnation, ComparedCount: 0, result);

@@ -3,15 +3,16 @@ using Ocf.Configuration;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Packs the identities of a set of quorum disks into one number, with a 21-bit tag for each disk. A vote needs a
-/// majority of the enrolled tags.
+/// Packs a set of quorum disks into one number, the "identity" of the set. Each disk is represented by a tag, a nonzero
+/// 21-bit number that is derived from the disk's own id, so three disks fit into 64 bits. The disks give their vote
+/// only if a majority of the tags in the enrolled identity agree.
 /// </summary>
 internal static class DiskTags
 {
     private const int BitsPerTag = 21;
     private const ulong TagMask = (1UL << BitsPerTag) - 1;
 
-    /// <summary>Returns the tag for a device's identity; zero for a device that has not been read.</summary>
+    /// <summary>Returns the nonzero tag for a disk's id; zero for the id zero, of a disk that was not read.</summary>
     public static ulong ComputeTag(ulong device) => device == 0 ? 0 : device % TagMask + 1;
 
     /// <summary>Returns the tags that are packed in an identity.</summary>

@@ -6,9 +6,9 @@ namespace Ocf.Nodes;
 
 /// <summary>
 /// The voters, and the chain of rules that decides whether a set of nodes has quorum (paper 4.2.4): majority, plug-in,
-/// automatic tie-breaker, and witness. A set that wins shares a node with every other set that wins or may win with the
-/// witness's vote, so two separate partitions never both have quorum. Members store and exchange the electorate, so
-/// their decisions do not depend on which cluster file each one has.
+/// automatic tie-breaker, and witness. A set that wins by itself shares a node with every other set that could win,
+/// even with the witness's vote. So two separate partitions never both have quorum. Members store and exchange the
+/// electorate, so their decisions do not depend on which cluster file each one has.
 /// </summary>
 /// <param name="Votes">The number of votes of each node, by node index; empty if each voter has one.</param>
 /// <param name="Zones">The nodes of each zone, the largest first.</param>
@@ -41,8 +41,8 @@ public sealed partial record Electorate(
     internal const int MaxNameBytes = 64;
 
     /// <summary>
-    /// Whether the electorate has no rule but the majority. Such an electorate is a placeholder: when a view is judged,
-    /// it is replaced by the votes of that view's configuration.
+    /// Whether the electorate has no rule but the majority. Its stored votes are then only a placeholder: quorum is
+    /// decided with the votes of the view's own configuration.
     /// </summary>
     internal bool IsMajorityOnly => Zones.Count == 0 && !Shrinks && !BreaksTies;
 
@@ -138,8 +138,9 @@ public sealed partial record Electorate(
         };
 
         // Suppose that n1 has handed the tie-breaker role over to n2 and left, but the cluster file still selects n1.
-        // If the remaining members have exactly half of the votes, they would lose the tie under the new electorate, so
-        // they could never adopt it, or any later change. So n2 stays the tie-breaker, if nothing else has changed.
+        // If the remaining members have exactly half of the votes, they would lose the tie under the file's electorate.
+        // They could then adopt neither that electorate nor any later one. So n2 stays the tie-breaker, provided that
+        // nothing else has changed.
         var withHandover = next with { TieBreaker = previous.TieBreaker, HandedOverIn = previous.HandedOverIn };
         var differsOnlyByHandover = previous.HandedOverIn != 0 && withHandover == previous;
         var isFileTieBreakerAbsent = !members.Contains(TieBreaker);
@@ -149,8 +150,8 @@ public sealed partial record Electorate(
 
     /// <summary>
     /// Returns the electorate with its voters reduced to the members (<c>last-man-standing</c>). Without a rule that
-    /// breaks ties it never shrinks to two or fewer: two voters lose quorum with either one, so keeping an absent third
-    /// voter costs nothing, and helps if that node returns.
+    /// breaks ties, it never shrinks to two voters or fewer. Two voters lose quorum when either fails, with or without
+    /// an absent third voter. So keeping the third costs nothing, and helps if that node returns.
     /// </summary>
     internal Electorate ShrinkTo(NodeSet members)
     {
@@ -162,8 +163,11 @@ public sealed partial record Electorate(
     /// <summary>
     /// Returns the electorate with the deciding vote passed to the members that stay. If the witness has the scope
     /// <c>All</c> (the algorithm <c>lms</c>), those members become the only voters. Otherwise one of them becomes the
-    /// tie-breaker. In both cases the same nodes as before must store a commit: a tie-breaker does not affect what is
-    /// a majority, and under <c>lms</c> every member stores each commit, whether or not it votes.
+    /// tie-breaker.
+    /// <para>
+    /// Neither change affects which nodes must store a commit. A tie-breaker does not alter what a majority is, and
+    /// under <c>lms</c> every member stores each commit, whether or not it votes.
+    /// </para>
     /// </summary>
     /// <returns>Null if there is no deciding vote, or if it would not give these members quorum.</returns>
     internal Electorate? TryHandOverTo(NodeSet remainingMembers, ClusterConfiguration cluster)

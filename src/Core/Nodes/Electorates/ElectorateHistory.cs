@@ -2,7 +2,9 @@ using Ocf.Kernel;
 
 namespace Ocf.Nodes;
 
-/// <summary>An attempt to put an electorate in force.</summary>
+/// <summary>
+/// An attempt to put an electorate in force. It becomes "established" once every member of its view has stored it.
+/// </summary>
 /// <param name="View">The quorate view that made the attempt, as one number.</param>
 /// <param name="Number">The sequence number of the attempt within that view.</param>
 [Wire, Since(FeatureLevel.Electorates)]
@@ -58,7 +60,7 @@ public sealed partial record ElectorateHistory(
     /// Returns the electorate to attempt next, which is normally <paramref name="target"/>. A full history has no room
     /// for another electorate, so its newest one is attempted again until that is established.
     /// </summary>
-    /// <returns>Null if the wanted electorate is already the only one in force.</returns>
+    /// <returns>Null if <paramref name="target"/> is already the only electorate in force.</returns>
     internal Electorate? ChooseNextAttempt(Electorate target)
     {
         if (Attempts.Count == MaxAttempts) return Newest;

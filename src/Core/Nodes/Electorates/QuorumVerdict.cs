@@ -1,11 +1,10 @@
 namespace Ocf.Nodes;
 
-/// <summary>The result of the quorum chain for a set of nodes, and the rule that ended the chain.</summary>
+/// <summary>Whether a set of nodes has quorum, and which rule has decided that.</summary>
 /// <remarks>
-/// This folder holds the values from which quorum is decided. An <c>Electorate</c> has the voters and the rules, and
-/// gives a <see cref="QuorumVerdict"/> for a set of nodes. <c>ElectorateHistory</c> lists the electorates under which a
-/// view must win, and <c>ViewElectorates</c> combines the members' reports. <c>DiskTags</c> and <c>WitnessAddress</c>
-/// encode the witness.
+/// <c>Electorate.Decide</c> returns this verdict. It tries the rules in the order of <see cref="DecidingRule"/>: more
+/// than half of the votes win, and the later rules break a tie. As an exception, a witness can be configured to decide
+/// whenever some voters are absent.
 /// </remarks>
 internal readonly record struct QuorumVerdict(QuorumOutcome Outcome, DecidingRule Rule)
 {
@@ -19,11 +18,12 @@ internal readonly record struct QuorumVerdict(QuorumOutcome Outcome, DecidingRul
 internal enum QuorumOutcome
 {
     Lost,
+    /// <summary>The nodes have quorum only if the witness votes for them.</summary>
     NeedsWitness,
     Won,
 }
 
-/// <summary>The quorum rules, in the order of the chain.</summary>
+/// <summary>The quorum rules, in the order in which they are tried.</summary>
 internal enum DecidingRule
 {
     Majority,

@@ -4,8 +4,9 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>What a member reports about electorates when a view forms.</summary>
+/// <param name="History">The attempts to put an electorate in force that the member has stored.</param>
 /// <param name="Known">
-/// The newest view in which the member's log has caught up, as one number; zero on a new disk.
+/// The number of the newest view in which the member's replicated log was up to date; zero on a new disk.
 /// </param>
 /// <param name="Wanted">The electorate that the member's cluster file asks for.</param>
 [Wire, Since(FeatureLevel.Electorates)]
@@ -15,11 +16,16 @@ public sealed partial record ElectorateReport(ElectorateHistory History, ulong K
 /// <summary>
 /// The combination of all members' reports, from which every member reaches the same quorum decision for the view.
 /// </summary>
-/// <param name="Target">The electorate that the view is to establish; absent while the members' files differ.</param>
+/// <remarks>
+/// An electorate is "established" when a quorate view puts it in force. A "majority-only" electorate has no rule
+/// beyond the majority, such as zones or a tie-breaker.
+/// </remarks>
+/// <param name="History">The members' histories, merged.</param>
+/// <param name="Target">The electorate that the view is to establish; null while the members' files differ.</param>
 /// <param name="Configured">The nodes that are configured as members, whether or not they are in the view.</param>
-/// <param name="Known">The newest view in which any member's log has caught up, as one number.</param>
+/// <param name="Known">The number of the newest view in which any member's replicated log was up to date.</param>
 /// <param name="Keepers">
-/// The members whose logs have caught up at least once on their present disks (unrelated to PostgreSQL keepers).
+/// The members whose logs have been up to date at least once on their present disks (unrelated to PostgreSQL keepers).
 /// </param>
 /// <param name="Inherits">
 /// Whether the view directly follows a quorate view and has all its members, so that it needs no witness.
@@ -49,7 +55,7 @@ public sealed partial record ViewElectorates(
             if (!report.History.HasMajorityOnlyElectorate) membersWithRules += node;
         }
 
-        // A majority-only electorate is a placeholder, so replace it with the votes of this view's configuration.
+        // A majority-only electorate stands for whatever votes are configured, so insert this view's configured votes.
         var attempts = history.Attempts
             .Select(each => each.Electorate.IsMajorityOnly ? each with { Electorate = majorityOnly } : each);
 
@@ -68,8 +74,8 @@ public sealed partial record ViewElectorates(
     }
 
     /// <summary>
-    /// Applies the zone rules from the first view of a cluster or generation, if that view wins under them. Otherwise a
-    /// plain majority within one zone would have quorum until the members have established the zones.
+    /// Puts the zone rules in force at once in the first view of a cluster or generation, if that view has quorum under
+    /// them. Otherwise a plain majority within one zone would have quorum until the members have established the zones.
     /// </summary>
     internal ViewElectorates WithInitialZones(ulong view, NodeSet members, ClusterConfiguration configuration)
     {

@@ -5,9 +5,9 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// The lease under which a node's clients hold locks and leadership, in clusters where a lost node may keep running
-/// (paper 4.4.3 and 4.5). A write quorum renews the lease, and a member grants it only within its own view. Any later
-/// write quorum shares a node with the one that last renewed it, and so knows when a lost node's lease has expired.
+/// Renews the lease under which this node's clients hold locks and leadership, and grants such leases to the other
+/// members (paper 4.4.3 and 4.5). Leases are needed where a lost node may keep running: the members must then wait for
+/// that node's lease to expire before they give its locks to other clients.
 /// </summary>
 /// <remarks>
 /// A write quorum is a set of members that suffices to commit, usually a majority. Each node plays two roles:
@@ -18,12 +18,18 @@ namespace Ocf.Nodes;
 /// certain time. Once the holder has dropped out of the view and that time has passed, the grantor lists the holder as
 /// expired in its own requests. When a write quorum has done so, <c>PeerLeasesExpired</c> is raised.</item>
 /// </list>
-/// The holder measures the lease from its request. A grantor measures it from its grant, and adds a quarter, which
-/// covers clock drift and gives a client time to stop. Where fencing powers a lost node off, a node requests no lease
-/// but still grants them, because a change of the fencing configuration reaches the nodes at different moments.
+/// Any two write quorums share a node. So a write quorum that reports a lease as expired includes a node that made a
+/// promise at the last renewal, and has waited for that promise to end.
 /// <para>
-/// This folder limits how long clients may hold something on a node that has lost the cluster. <c>ClientLease</c>
-/// renews the node's lease, and other components ask <see cref="Tenure"/> what follows from leases and fencing.
+/// The holder measures the lease from its request. A grantor measures it from its grant, and adds a quarter, which
+/// covers clock drift and gives a client time to stop.
+/// </para>
+/// <para>
+/// Where fencing powers a lost node off, a node requests no lease. It still grants leases, because a change of the
+/// fencing configuration reaches the nodes at different moments.
+/// </para>
+/// <para>
+/// Other components do not read the lease here. They ask <see cref="Tenure"/> what follows from leases and fencing.
 /// </para>
 /// </remarks>
 internal sealed class ClientLease(NodeId self, ClusterConfiguration configuration) : IComponent
@@ -35,10 +41,12 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     private readonly Peer[] _peers = new Peer[NodeSet.Capacity];
 
     // Knows the votes, and whether another partition could have quorum at the same time as this node's view.
-    // ExcludesRivals is true if none could. IsContested is true while the other half of a split two-node cluster may.
+    // - ExcludesRivals: no other partition could.
+    // - IsContested: a two-node cluster has split, and the other half may have quorum too.
+    // - IsHeld: this node's view has quorum, and no other view can act.
     private readonly Authority _authority = new(configuration);
 
-    // The current view with its quorum, and the current contacts; each is null until it is first reported.
+    // The current view with its quorum, and the nodes that are in contact. Each is null until it is first reported.
     private QuorumDecided? _quorumDecision;
     private ConnectivityChanged? _contacts;
 
@@ -219,21 +227,21 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         foreach (var node in view.Nodes - self) GrantRequestedLease(now, node, effects);
     }
 
-    /// <summary>
-    /// Assumes a full new lease for each absent node whose lease the members cannot account for. With electorates, the
-    /// voters can change, so a quorum is only certain to share a member with the quorum directly before it. An absent
-    /// node may thus have renewed its lease in a view that no present member was in. Its lease is accounted for only if
-    /// it was requested in the directly preceding view, or had expired there
-    /// (scenario a-long-absence-does-not-shorten-the-wait-for-a-lock).
-    /// </summary>
+    /// <summary>Assumes that an absent node has a full new lease, unless this node knows of its last lease.</summary>
+    /// <remarks>
+    /// A view with electorates can change its voters. Its quorum is then only certain to share a member with the quorum
+    /// of the directly preceding view. So an absent node may have renewed its lease in a view that no present member
+    /// was in. This node knows of the lease only if it was in the directly preceding view, and the lease was requested
+    /// there or had expired there (scenario <c>a-long-absence-does-not-shorten-the-wait-for-a-lock</c>).
+    /// </remarks>
     private void PromiseUnknownLeases(Instant now, View view, View? previousView)
     {
         foreach (var node in ConfiguredMembers - view.Nodes)
         {
-            // After is the view that this one directly follows.
-            var isAccountedFor = previousView is not null && view.After == previousView.Id.Packed
-                && (_expiredNodes.Contains(node) || _peers[node.Index].LastRequest?.View == previousView.Id);
-            if (!isAccountedFor) RecordPromise(now, node, LeaseLength);
+            var wasInPrecedingView = previousView is not null && view.After == previousView.Id.Packed;
+            var isLeaseKnown = wasInPrecedingView
+                && (_expiredNodes.Contains(node) || _peers[node.Index].LastRequest?.View == previousView?.Id);
+            if (!isLeaseKnown) RecordPromise(now, node, LeaseLength);
         }
     }
 
@@ -248,7 +256,11 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         // Both halves of a split two-node cluster have quorum ("contested"). Renew nothing until one has fenced the
         // other, unless fencing is off: then nothing would ever decide between them.
         if (_authority.IsContested && configuration.Properties.FencingEnabled) return;
+
+        // At a protocol level without leases, heartbeats must confirm the view, because no member sends a grant.
         if (IsBelowLeaseLevel(view) && !IsViewConfirmedByHeartbeats(view)) return;
+
+        // Give up leases once a write quorum relies on fencing instead.
         if (!_doesConfigurationNeedLeases && IsWriteQuorum(_waitingForFencing + self, view))
         {
             _isRequestingLeases = false;
@@ -283,6 +295,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     private bool IsViewConfirmedByHeartbeats(View view)
     {
         var confirmingMembers = view.Nodes & ((_contacts?.Reachable ?? NodeSet.Empty) + self);
+        // A heartbeat's Beacon is the id of the view that its sender has installed.
         if (_contacts is { Connectivity.Said: var heartbeats })
         {
             foreach (var node in confirmingMembers - self)
@@ -339,7 +352,8 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
                 grantors += node;
         if (!IsWriteQuorum(grantors, view)) return;
 
-        // A renewal proves that nothing was reassigned only if no other partition can have quorum at the same time.
+        // The renewal confirms that no other partition has given away this node's locks, unless another partition can
+        // have quorum at the same time.
         if (_authority.ExcludesRivals) _lastConfirmedView = view.Id;
         Renew(now, view.Id, until, effects);
     }

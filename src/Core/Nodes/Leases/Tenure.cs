@@ -73,6 +73,7 @@ internal sealed class Tenure(ComponentContext context)
         if (hasExpired) _lease = null;
         switch (input.Event)
         {
+            // A lease can end only if the clients still had the right to hold something.
             case ClientLeaseEnded when MayClientsHold:
                 _lease = null;
                 _needsLease = true;
@@ -101,8 +102,8 @@ internal sealed class Tenure(ComponentContext context)
                 _needsLease = true;
                 break;
             case ClientLeaseRenewed renewed when !hasExpired && input.Now < renewed.Until:
-                // A renewal is ignored if it is already over. It is also ignored if the previous lease has expired at
-                // this very input, because the caller must first learn of that end.
+                // The guard ignores a renewal that has already expired. It also ignores a renewal if the previous lease
+                // has expired at this very input, because the caller must first learn that the previous lease ended.
                 var isFirstInView = renewed.View != _lease?.View;
                 _lease = renewed;
                 return isFirstInView ? ClientLeaseChange.Confirmed : ClientLeaseChange.None;
@@ -117,7 +118,9 @@ internal enum ClientLeaseChange
 {
     None,
 
-    /// <summary>This node has a lease again, or its first one in a view.</summary>
+    /// <summary>
+    /// This node has a lease again, has its first lease in a view, or no longer needs the lease that it waited for.
+    /// </summary>
     Confirmed,
 
     /// <summary>The clients of this node lose what they hold, before the input is handled.</summary>

@@ -107,13 +107,14 @@ public sealed record Connectivity(NodeId Self, ImmutableArray<Heartbeat> Said)
         foreach (var node in members & Reachable)
             if (2 * NarrowLinksOf(node, members).Count > members.Count)
                 narrow += node;
-        Invariant.That(narrow.IsEmpty || members.Count > 2); // One link does not say which end is at fault.
+        // Two members have only one link, which does not show which end is at fault.
+        Invariant.That(narrow.IsEmpty || members.Count > 2);
         return 2 * narrow.Count < members.Count ? narrow : NodeSet.Empty;
     }
 
     /// <summary>
-    /// Returns the nodes that one of the given peers may have removed or not yet added: the peer runs a different
-    /// configuration and does not hear them.
+    /// Returns the nodes that may be missing from the configuration of one of the given peers. That is assumed if the
+    /// peer runs a different configuration, and does not hear the node.
     /// </summary>
     internal NodeSet FindUnknownTo(NodeSet peers, ClusterConfiguration configuration)
     {

@@ -4,9 +4,9 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Announces that this node is leaving: repeats a goodbye message until no peer hears this node any more, for at most a
-/// token. The goodbye is repeated because, if this node has no quorum, it is the only notice that the peers get. A peer
-/// that missed it would consider this node lost, and have it fenced.
+/// Announces that this node is leaving. It repeats a goodbye message until every peer has reacted by no longer counting
+/// this node as heard, but for at most a token. The repetition matters if this node has no quorum, because the goodbye
+/// is then the only notice that the peers get. A peer that missed it would consider this node lost, and have it fenced.
 /// </summary>
 internal sealed class DepartureAnnouncer(TimingOptions timing)
 {
@@ -49,6 +49,7 @@ internal sealed class DepartureAnnouncer(TimingOptions timing)
         FinishIfDone(now, effects);
     }
 
+    /// <summary>Sends the goodbye again, and sets the heartbeat timer that triggers the next repetition.</summary>
     public void RepeatGoodbye(Instant now, ulong incarnation, Effects effects)
     {
         Invariant.That(HasBegun);

@@ -11,17 +11,18 @@ namespace Ocf.Nodes;
 /// lossy.
 /// </summary>
 /// <remarks>
-/// <para>
-/// A heartbeat also carries the <i>beacon</i>, the id of its sender's view, and a <i>round</i> number, which grows with
-/// every fifth heartbeat. A link is <i>narrow</i> if it loses large packets. A peer is <i>returning</i> if its
-/// heartbeats arrive again, but it does not count as heard yet. Once this node's <i>departure</i> has begun, it sends
-/// goodbyes instead of heartbeats, until each peer has noticed.
-/// </para>
-/// This folder finds out which nodes hear each other. <c>HeartbeatLiveness</c> exchanges the heartbeats,
-/// <c>FailureDetector</c> judges each peer, and <c>Connectivity</c> is the result that membership reads.
-/// <see cref="PeerCompatibility"/>, <c>HistoryFilter</c> and <c>IncarnationFilter</c> reject peers that must not join.
-/// <c>NetworkMonitor</c>, <c>PacketSizeProber</c>, <c>SlowDiskDetector</c> and <c>ProcessorMonitor</c> detect partial
-/// faults.
+/// <list type="number">
+/// <item>On each heartbeat timer, this node drops the silent peers and sends a heartbeat. The heartbeat lists the peers
+/// that this node hears, and carries the <i>beacon</i>, which is the id of this node's view.</item>
+/// <item>A received heartbeat is checked for its sender's history, incarnation and compatibility. Then it goes to the
+/// <c>FailureDetector</c>, which decides whether the peer is alive.</item>
+/// <item>Whenever a node starts or stops hearing another, this node raises <c>ConnectivityChanged</c>, from which the
+/// membership component forms a view.</item>
+/// <item>Once this node's <i>departure</i> has begun, it sends goodbyes instead of heartbeats, until each peer has
+/// noticed.</item>
+/// </list>
+/// A <i>round</i> is five heartbeats. A link is <i>narrow</i> if it loses large packets. A peer is <i>returning</i> if
+/// its heartbeats arrive again, but it does not count as heard yet.
 /// </remarks>
 /// <param name="configuration">The hash of this node's <see cref="SettingList"/>.</param>
 /// <param name="detectors">Creates the detector for the link from a peer. Without one, the timeout is a token.</param>
@@ -49,7 +50,7 @@ public sealed class HeartbeatLiveness(
     // What membership wants the heartbeats to announce, such as the id and the protocol level of the current view.
     private BeaconSet _announcement = new(0, Level: 0, NodeSet.Empty, IsMajority: false);
 
-    // The value of _beacon from which the current heartbeat was built. Null forces a new heartbeat to be built.
+    // The value of _announcement from which the current heartbeat was built. Null forces a new heartbeat to be built.
     private BeaconSet? _sentAnnouncement;
 
     // The peers with which no new contact is made, because this node is on probation: it was fenced for bad links or a
@@ -317,15 +318,16 @@ public sealed class HeartbeatLiveness(
     private void ApplyAcceptedHeartbeat(Instant now, NodeId from, Heartbeat heartbeat, Effects effects)
     {
         var isUnchanged = _lastHeartbeats[from.Index].SaysTheSameAs(heartbeat);
-        var noLongerHeard = (_lastHeartbeats[from.Index].Hears - heartbeat.Hears) & Hears;
+        var droppedByPeer = _lastHeartbeats[from.Index].Hears - heartbeat.Hears;
+        var noLongerHeard = droppedByPeer & Hears;
         if (!isUnchanged) _lastHeartbeats[from.Index] = heartbeat;
 
         // Send an extra heartbeat to the nodes that this node still hears, but the peer has stopped hearing. If such a
         // node's daemon has ended, its machine answers that the port is closed, which speeds up the detection.
         effects.Send(noLongerHeard, _lastHeartbeats[self.Index]);
 
-        // While this node is on probation, it ignores new contacts. An ignored peer is reported as returning once, and
-        // then stays in that state.
+        // While this node is on probation, it ignores new contacts. The first heartbeat of an ignored peer marks the
+        // peer as returning. Its later heartbeats leave it in that state.
         var isIgnored = _probation?.AppliesTo(from, heartbeat) == true;
         var isReportedAndIgnored = isIgnored && _failureDetector.Returning.Contains(from);
         if (!Hears.Contains(from) && !isReportedAndIgnored) OnPeerReturning(now, from, isIgnored, effects);
@@ -377,6 +379,7 @@ public sealed class HeartbeatLiveness(
             _slowDiskDetector.DiscountStall(timerDelay);
         }
 
+        // Update the verdicts about this node's processor and disk, and about its links.
         var previousHeartbeat = _lastHeartbeats[self.Index];
         _failureDetector.Processor.OnTimer(timerDelay);
         _failureDetector.UpdateLossyLinks(now);
@@ -384,6 +387,8 @@ public sealed class HeartbeatLiveness(
         if (_slowDiskDetector.TryStartTestWrite(now)) effects.Raise(DiskAsked.Instance);
         Doubts = _failureDetector.Lossy | (_sizeProber.NarrowPeers & _others);
         if (_slowDiskDetector.IsSlow) Doubts += self;
+
+        // Send the heartbeat, and tell the membership component if it reports other faults than the previous one.
         var hasDroppedPeers = DropSilentPeers(now, effects);
         if (!hasDroppedPeers) SendHeartbeat(now, effects); // Dropping peers already sends a heartbeat.
         if (!previousHeartbeat.ReportsSameFaultsAs(_lastHeartbeats[self.Index])) RaiseConnectivityChanged(effects);
@@ -393,6 +398,8 @@ public sealed class HeartbeatLiveness(
         var ignoredReturning = _failureDetector.Returning & (_probation?.Peers ?? NodeSet.Empty);
         var probed = _failureDetector.Processor.IsSlow ? NodeSet.Empty : Hears | ignoredReturning;
         _sizeProber.OnHeartbeatTimer(probed, _lastHeartbeats, _roundTrips, _failureDetector.Timing.Heartbeat, effects);
+
+        // Send the optional messages that the protocol level allows: heartbeats on each network, and keep-alives.
         if (_announcement.Level >= FeatureLevel.NetworkBeats)
             Reporter.Networks?.SendBeats(Hears, _incarnation, _heartbeatCount, effects);
         if (_compatibility.SupportedLevels.Contains(FeatureLevel.KeepAlives))
@@ -498,10 +505,9 @@ public sealed class HeartbeatLiveness(
         {
             var levels = _compatibility.SupportedLevels;
             _lastHeartbeats[self.Index] = new Heartbeat(
-                _incarnation, _compatibility.ConfigurationHash, Hears, _announcement.Value, levels.Oldest,
-                levels.Newest,
-                _announcement.Level, round, Doubts, _announcement.Refuses, hasSlowProcessor, Echo: null, narrow,
-                _sizeProber.HasStalled,
+                _incarnation, _compatibility.ConfigurationHash, Hears, _announcement.Value,
+                levels.Oldest, levels.Newest, _announcement.Level,
+                round, Doubts, _announcement.Refuses, hasSlowProcessor, Echo: null, narrow, _sizeProber.HasStalled,
                 _historyFilter.Generation, historyReport, Watchdog: historyReport is null ? 0 : Watchdog);
         }
 
@@ -518,9 +524,11 @@ public sealed class HeartbeatLiveness(
         Invariant.That(!Hears.Contains(self));
         Invariant.That(_lastHeartbeats[self.Index].Hears == Hears);
         Reporter.HasUpdates = true;
-        var connectivity =
-            new Connectivity(self, [.. _lastHeartbeats]) { Returning = _failureDetector.Returning,
-                Flapping = _failureDetector.Flapping };
+        var connectivity = new Connectivity(self, [.. _lastHeartbeats])
+        {
+            Returning = _failureDetector.Returning,
+            Flapping = _failureDetector.Flapping,
+        };
         _impairment.Update(connectivity, _failureDetector.HasCarrier, effects);
         effects.Raise(new ConnectivityChanged(connectivity));
     }

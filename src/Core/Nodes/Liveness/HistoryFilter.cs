@@ -61,8 +61,8 @@ internal sealed class HistoryFilter
     // Whether this incarnation has started in the stood-down state. It then admits no peer at all.
     private bool _hasStartedStoodDown;
 
-    // True if this node's store has had quorum below protocol level 4, which introduced cluster identities. Its cluster
-    // is then older than identities, so a peer whose cluster was founded with one (IsOriginal) is of another cluster.
+    // Whether this node's cluster is older than cluster identities, which protocol level 4 introduced. That is so if
+    // the store has had quorum at a lower level.
     private bool _predatesIdentities;
 
     /// <summary>This node's generation; null if the cluster was never recovered or restored.</summary>
@@ -116,7 +116,9 @@ internal sealed class HistoryFilter
         if (from.Index >= _peers.Length) NodeSet.Of(from).MakeRoomIn(ref _peers);
         var peer = _peers[from.Index] ??= new Peer();
 
-        // A node that predates cluster identities sends none in its heartbeats, so it must reject the peer explicitly.
+        // IsOriginal means that the peer's cluster was founded with an identity. If this node's cluster is older than
+        // identities, the peer must be of another cluster. The peer cannot see that, because this node's heartbeats
+        // carry no identity, so this node sends an explicit refusal.
         var mustRefusePeer = _predatesIdentities && peerHeartbeat.History is { IsOriginal: true };
         if (mustRefusePeer) effects.Send(from, new HistoryDiffers(ownHeartbeat.Incarnation));
 
@@ -141,8 +143,9 @@ internal sealed class HistoryFilter
         if (peer is { Relation: HistoryRelation.Descendant, State: not ServiceState.Yielded, Generation: { } newer })
             effects.Raise(new NewerGenerationSeen(newer));
 
-        // Answer at once a peer whose history is outdated (an ancestor), or that is about to compete with this serving
-        // node. It must learn of this node before it has listened for long enough to form its own view and fence.
+        // Send a heartbeat at once to a peer whose history is outdated (an ancestor), or that is about to compete with
+        // this serving node. A starting peer listens for a while before it forms its own view and fences the others,
+        // and it must learn of this node within that time.
         var isAboutToBecomeRival = _unrelatedPeers.Contains(from)
             && peer.State == ServiceState.Contending && ownHeartbeat.History?.State == ServiceState.Serving;
         if (peer.Relation == HistoryRelation.Ancestor || isAboutToBecomeRival) effects.Send(from, ownHeartbeat);
@@ -173,8 +176,9 @@ internal sealed class HistoryFilter
             else if (peer.State == ServiceState.Contending) contending += node;
         }
 
-        // A node that has stood down may take part again in two cases. Either a peer serves this node's history. Or no
-        // rival serves, and each node for which it stood down is heard to be no rival now, or is no longer configured.
+        // A node that has stood down may take part again in either of two cases:
+        // 1. A peer serves this node's history.
+        // 2. No rival serves, and each configured node for which this node stood down is heard to be no rival now.
         var haveRivalsGivenUp = serving.IsEmpty && nonRivals.Contains(_stoodDownFor & others);
         if (!_stoodDownFor.IsEmpty && (isOwnHistoryServed || haveRivalsGivenUp))
         {

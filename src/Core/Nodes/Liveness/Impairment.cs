@@ -40,6 +40,7 @@ internal sealed class ImpairmentMonitor
     private static Impairment DetectImpairment(Connectivity connectivity, bool hasCarrier)
     {
         if (!hasCarrier) return Impairment.NoCarrier;
+        // Said holds the latest heartbeat of each node, including this node's own.
         if (connectivity.Said[connectivity.Self.Index].HasSlowProcessor) return Impairment.SlowProcessor;
         return HasBadLinksToMostPeers(connectivity) ? Impairment.BadLinks : Impairment.None;
     }
@@ -51,8 +52,10 @@ internal sealed class ImpairmentMonitor
     private static bool HasBadLinksToMostPeers(Connectivity connectivity)
     {
         var ownHeartbeat = connectivity.Said[connectivity.Self.Index];
+        // Doubts lists the peers to which this node has a bad link. It lists this node too if its disk is slow.
         var lossyPeers = ownHeartbeat.Doubts - connectivity.Self;
         var peers = connectivity.Hears | lossyPeers;
+        // Either end may have noticed the losses. The last argument names the peers whose own reports count.
         var badLinkCount = connectivity.BadLinksOf(connectivity.Self, peers, connectivity.Hears).Count;
         return badLinkCount > 1 && 2 * badLinkCount > peers.Count;
     }

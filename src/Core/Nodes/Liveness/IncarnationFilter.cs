@@ -36,7 +36,8 @@ internal sealed class IncarnationFilter
     /// Returns whether a heartbeat's incarnation is high enough, and sends a rejection if not.
     /// <paramref name="highestHeard"/> is the highest incarnation of the peer that this node has heard, and
     /// <paramref name="isHighestRunning"/> is true if that incarnation is still running. A delayed packet of an earlier
-    /// incarnation causes a rejection too, which is harmless: the running incarnation sees that it names another one.
+    /// incarnation causes a rejection too. That is harmless, because a rejection names the incarnation that it is for,
+    /// and the running incarnation sees that another one is meant.
     /// </summary>
     public bool TryAdmit(NodeId from, Heartbeat heartbeat, ulong highestHeard, bool isHighestRunning, Effects effects)
     {

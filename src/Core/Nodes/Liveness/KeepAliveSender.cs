@@ -3,17 +3,21 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Sends keep-alives between heartbeats when the token timeout is long. Otherwise silence would be measured from the
-/// last heartbeat before an outage to the first one after it, and 6 s without a link could get a node fenced despite a
-/// token of 10 s (scenario an-outage-of-nearly-a-token-stops-nothing).
+/// Sends keep-alives between heartbeats when the token timeout is long, so that silences are measured precisely.
 /// </summary>
+/// <remarks>
+/// A long token also means a long heartbeat interval. A peer measures an outage from the last packet before it to the
+/// first packet after it, which can add two heartbeat intervals. Without keep-alives, 6 s without a link could thus get
+/// a node fenced despite a token of 10 s (scenario <c>an-outage-of-nearly-a-token-stops-nothing</c>).
+/// </remarks>
 internal static class KeepAliveSender
 {
     private const int MaxPacketsPerHeartbeat = 10;
 
     /// <summary>
-    /// How many copies of a keep-alive request are sent at once. A peer then counts as dead only if two heartbeats and
-    /// both answers are lost. That makes four lost packets, as many as it takes with a full token timeout.
+    /// How many copies of the request in <see cref="RequestKeepAlives"/> are sent at once. A live peer then counts as
+    /// dead only if four packets are lost: two heartbeats and both answers. Without a link detector, it takes as many
+    /// lost heartbeats for the token to expire.
     /// </summary>
     private const int RequestCopies = 2;
 
@@ -48,9 +52,10 @@ internal static class KeepAliveSender
     }
 
     /// <summary>
-    /// Requests a keep-alive from peers that have missed a heartbeat. A link detector may declare a peer dead after two
-    /// missed heartbeats, and a link with 1 % loss soon drops two in a row
-    /// (scenario adaptive-liveness-keeps-a-pair-on-a-lossy-link).
+    /// Requests a keep-alive from peers that have missed a heartbeat. A link detector, which detects failures sooner
+    /// than the token, may declare a peer dead after two missed heartbeats. A link with 1 % loss soon drops two in a
+    /// row, so the peer gets another chance to be heard
+    /// (scenario <c>adaptive-liveness-keeps-a-pair-on-a-lossy-link</c>).
     /// </summary>
     public static void RequestKeepAlives(NodeSet peers, Heartbeat[] lastHeartbeats, ulong incarnation, Effects effects)
     {

@@ -20,6 +20,7 @@ public static class LivenessKinds
         [
             Heartbeat.Wire, Goodbye.Wire, GetLiveness.Wire, LivenessTold.Wire, NetworkBeat.Wire, ProbesAsked.Wire,
             DetachGoodbye.Wire, SizeProbe.Wire, IncarnationTooLow.Wire, HistoryDiffers.Wire, KeepAlive.Wire,
+        // Hears lists the events that the component receives. Commands are those that a local client may also send.
         ],
         Hears =
         [
@@ -28,6 +29,7 @@ public static class LivenessKinds
             typeof(ClusterIdentified), typeof(ServiceChanged), typeof(DifferencesExpected), typeof(PeersIgnored),
         ],
         Commands = [typeof(PortClosed), typeof(CarrierChanged)],
+        // Raises lists the events for other components, and Tells those that are only for observers such as logs.
         Raises =
         [
             typeof(ConnectivityChanged), typeof(PeerDiffers), typeof(PeerReconfigured), typeof(PeerLeft),
@@ -35,6 +37,7 @@ public static class LivenessKinds
             typeof(RivalsGone), typeof(ImpairmentChanged),
         ],
         Tells = [typeof(GoodbyeSaid), typeof(NetworksJudged), typeof(IncarnationRefused)],
+        // The component receives an event only after the writes that caused the event are on disk.
         HearsLate = true,
     };
 

@@ -11,7 +11,8 @@ namespace Ocf.Nodes;
 /// <item>If only small probes keep arriving, both ends test all their links, which shows which end is at fault, and
 /// finally the link counts as narrow.</item>
 /// </list>
-/// A <i>routine</i> pair, which <see cref="RoutineProbeScheduler"/> has a node send unasked, can also start a test.
+/// Nodes also send <i>routine</i> pairs that nobody has requested; <see cref="RoutineProbeScheduler"/> decides when. A
+/// routine pair whose large probe is lost starts a test too.
 /// </summary>
 /// <remarks>
 /// A single large probe ends a test, and the next pair is requested only when the previous one has arrived. More probes
@@ -63,7 +64,10 @@ internal sealed class PacketSizeProber(NodeId self)
     /// <summary>Whether the set of peers that lose large probes has not changed for a token timeout.</summary>
     private bool IsStable => _beatsSinceChange == BeatsPerToken;
 
-    /// <summary>The peers from which small probes arrive but large ones do not, or did not until a token ago.</summary>
+    /// <summary>
+    /// The peers whose links lose large probes. After a link heals, its peer stays in this set until no link has
+    /// changed for a token timeout.
+    /// </summary>
     public NodeSet NarrowPeers { get; private set; }
 
     /// <summary>
@@ -73,7 +77,8 @@ internal sealed class PacketSizeProber(NodeId self)
     public NodeSet StableNarrowPeers => IsStable ? NarrowPeers : NodeSet.Empty;
 
     /// <summary>
-    /// Whether a delivery to one of the <see cref="StableNarrowPeers"/> has stalled. A narrow link does no harm before.
+    /// Whether a delivery to one of the <see cref="StableNarrowPeers"/> has stalled. Until a delivery stalls, a narrow
+    /// link does no harm.
     /// </summary>
     public bool HasStalled => StableNarrowPeers.Overlaps(_stalled);
 
@@ -136,6 +141,7 @@ internal sealed class PacketSizeProber(NodeId self)
         if (_beatsInPeriod == 0)
         {
             _passedInPeriod = NodeSet.Empty;
+            // Forget a stall unless its link is still being tested or has proved narrow.
             _stalled &= _underTest | NarrowPeers;
         }
         // Once per token, stop waiting for the requested pairs and so ask again: a request or reply may have been lost.
@@ -146,6 +152,8 @@ internal sealed class PacketSizeProber(NodeId self)
         NodeSet peers, Heartbeat[] lastHeartbeats, RoundTripTracker roundTrips, TimeSpan heartbeatInterval,
         Effects effects)
     {
+        // Consider only the peers that this node hears. Routine probes go out for two reasons: a link near the peer has
+        // just broken, or a period starts, in which case the scheduler picks the next peer in turn.
         peers &= lastHeartbeats[self.Index].Hears;
         var targets = _routineScheduler.SelectPeersNearNewBreaks(peers, lastHeartbeats);
         var isPeriodStart = _beatsInPeriod == 0;
@@ -227,6 +235,8 @@ internal sealed class PacketSizeProber(NodeId self)
             _underTest -= from;
             _passedInPeriod += from;
         }
+
+        // Update whether this peer is losing large probes. Any change restarts the wait for a stable set.
         var losing = missedCount == MissedToBecomeNarrow ? _losingLargeProbes + from : _losingLargeProbes - from;
         if (losing != _losingLargeProbes)
         {
@@ -252,7 +262,9 @@ internal sealed class PacketSizeProber(NodeId self)
 }
 
 /// <summary>Asks for a large and a small <see cref="SizeProbe"/>.</summary>
-/// <param name="IsForAll">True if the receiver's large probes were lost, so that it must test all its links.</param>
+/// <param name="IsForAll">
+/// If true, this is no request for a pair: the receiver's large probes were lost, so it must test all its links.
+/// </param>
 /// <param name="HasStalled">True if a message between the two nodes was retransmitted without success.</param>
 [Wire(1, 5), Since(FeatureLevel.SizeProbes)]
 [EditorBrowsable(EditorBrowsableState.Never)]

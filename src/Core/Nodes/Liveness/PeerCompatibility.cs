@@ -75,6 +75,9 @@ internal sealed class PeerCompatibility(ulong configurationHash, TimingOptions t
         {
             var isTemporary = wasCompatible && now < _tolerateUntil;
             var isExcluded = !isTemporary && !SettingList.AgreeOnVital(heartbeat.Configuration, configurationHash);
+
+            // The event lets other components report the difference. IsPassing means temporary, and LowLevel is the
+            // peer's level only if its release could use a newer one.
             var mustAdoptLevelFirst = MustAdoptLevelFirst(heartbeat, localLevel);
             var supportsNewerLevel = heartbeat.Newest > heartbeat.Level;
             effects.Raise(new PeerDiffers(from, heartbeat.Incarnation, IsKeptOut: isExcluded)

@@ -104,6 +104,7 @@ internal sealed class PeerNetworkTracker(NodeId self, int networkCount)
 
             state.HasNewestBeat = false;
             state.Condition = GetNextCondition(state.Condition, state.MissedBits);
+            // The beat lists, for each network, the nodes that the peer hears badly or not at all.
             state.IsImpairedThere = network < beat.Impaired.Count && beat.Impaired[network].Contains(self);
             hasChanged |= before != (state.Condition, state.IsImpairedThere);
         }

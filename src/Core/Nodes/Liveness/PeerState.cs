@@ -23,7 +23,7 @@ internal struct PeerState
     // The most flaps that are carried over to the peer's next incarnation.
     private const int MaxFlapsAfterRestart = 2;
 
-    // A link becomes lossy at five of the last twenty heartbeats missed, and good again at one or none.
+    // A link becomes lossy when five of the last twenty heartbeats are missed, and good again when at most one is.
     private const int MissedToBecomeLossy = 5;
     private const int MissedToRecover = 1;
 
@@ -34,7 +34,7 @@ internal struct PeerState
     // Which of the peer's recent heartbeats have arrived.
     private HeartbeatHistory _beats;
 
-    // The time from the last heartbeat to the last keep-alive.
+    // The time from the last heartbeat to the last keep-alive. A keep-alive is a sign of life other than a heartbeat.
     private TimeSpan _keepAliveExtension;
 
     // When an outage was last removed from the loss statistics; null if none was.
@@ -91,8 +91,9 @@ internal struct PeerState
     }
 
     /// <summary>
-    /// Records a heartbeat. Returns false if it is stale, because a later one has already arrived. If
-    /// <paramref name="forgivesOutage"/> is true, the heartbeats lost in one long outage do not make the link lossy.
+    /// Records the heartbeat with the sequence number <paramref name="round"/>. Returns false if it is stale, because a
+    /// later one has already arrived. If <paramref name="forgivesOutage"/> is true, the heartbeats lost in one long
+    /// outage do not make the link lossy.
     /// </summary>
     public bool Receive(Instant now, ulong round, TimeSpan token, bool forgivesOutage = false)
     {

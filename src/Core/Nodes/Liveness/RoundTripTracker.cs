@@ -3,11 +3,18 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Measures the round-trip time to each peer (paper 4.2.1) without extra packets. A round is five heartbeats, and its
-/// first heartbeat has two roles. It is a request, which each peer answers sooner or later. And it carries an
-/// <see cref="Echo"/>, which answers the request of one peer, chosen round-robin. The echo says how long that request
-/// has waited, so that the peer can subtract this time.
+/// Measures the round-trip time to each peer (paper 4.2.1) without extra packets, by adding data to heartbeats.
 /// </summary>
+/// <remarks>
+/// A round is five heartbeats. The first heartbeat of each round is a request to all peers, and also carries an
+/// <see cref="Echo"/> that answers the request of one peer. For example:
+/// <list type="number">
+/// <item>n1 begins a round, and notes when it sent the request.</item>
+/// <item>n2 notes when the request arrived. It answers one waiting peer per round, in round-robin order.</item>
+/// <item>When it is the turn of n1, the echo of n2 says how long n2 has held the request.</item>
+/// <item>n1 computes the round trip: the time since it sent the request, minus the time that n2 held it.</item>
+/// </list>
+/// </remarks>
 internal sealed class RoundTripTracker(NodeId self, NodeSet nodes)
 {
     /// <summary>How many rounds are remembered. An echo identifies a round by its number modulo this length.</summary>
@@ -39,6 +46,7 @@ internal sealed class RoundTripTracker(NodeId self, NodeSet nodes)
         return peers;
     }
 
+    /// <summary>Adapts the tables to a changed set of configured nodes.</summary>
     public void ApplyNodes(NodeSet next)
     {
         Invariant.That(next.Contains(self));

@@ -7,6 +7,11 @@ namespace Ocf.Nodes;
 /// <see cref="SizeProbe"/> even though no delivery has stalled (paper 4.2.1). Probing all links all the time would cost
 /// as much as the heartbeats.
 /// </summary>
+/// <remarks>
+/// The two probes are called a pair. If only the small one arrives, the link may be losing large packets. This class
+/// also tracks the pairs that this node receives. Pairs are sent on two occasions: to one peer in each probing period,
+/// and over the links next to a link that has just broken.
+/// </remarks>
 internal sealed class RoutineProbeScheduler(NodeId self)
 {
     // A link is broken if one of two live nodes does not hear the other, and those two nodes are its ends. These are
@@ -68,12 +73,14 @@ internal sealed class RoutineProbeScheduler(NodeId self)
         // A node is alive if this node or one of its peers hears it.
         var alive = peers + self;
         foreach (var peer in peers) alive |= lastHeartbeats[peer.Index].Hears;
+        // A link is broken if this node or a peer does not hear a node that is alive.
         var brokenEnds = NodeSet.Empty;
         foreach (var node in peers + self)
         {
             var unheard = alive - lastHeartbeats[node.Index].Hears - node;
             if (!unheard.IsEmpty) brokenEnds |= unheard + node;
         }
+        // Only an end that was also broken at the previous heartbeat counts, and each end counts only once.
         var unprobedEnds = (brokenEnds & _lastBrokenEnds) - _probedEnds;
         _lastBrokenEnds = brokenEnds;
         _probedEnds |= unprobedEnds;

@@ -4,8 +4,8 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Detects, with periodic test writes, that this node's disk is too slow for agreeing on a view, for which each member
-/// must write to its disk. One slow write proves nothing, so it is followed by another at once. A slow disk must
+/// Detects, with periodic test writes, that this node's disk is too slow to agree on a view. Each member must write to
+/// its disk for that agreement. One slow write proves nothing, so another test write follows at once. A slow disk must
 /// complete several writes quickly before it counts as healthy again.
 /// </summary>
 internal sealed class SlowDiskDetector(TimingOptions timing)
@@ -35,9 +35,10 @@ internal sealed class SlowDiskDetector(TimingOptions timing)
         Invariant.That(_writeStartedAt is not { } pendingSince || pendingSince <= now);
         if (_writeStartedAt is { } startedAt)
         {
-            // The last write is still pending. If it hangs for a token per slow write of the threshold, count the disk
-            // as slow now, because the write may never complete.
-            IsSlow |= now - startedAt > SlowWritesToBecomeSlow * timing.Token;
+            // The last write is still pending, and may never complete. So count the disk as slow once the write has
+            // hung for two token timeouts, which stands in for the two slow writes that are normally needed.
+            var hangLimit = SlowWritesToBecomeSlow * timing.Token;
+            if (now - startedAt > hangLimit) IsSlow = true;
             return false;
         }
 

@@ -11,6 +11,7 @@ namespace Ocf.Nodes;
 /// The <i>founder</i> of a view is the node that has proposed it. That is unrelated to founding the cluster, which is
 /// to form its very first quorum. A node whose store is empty, or was rolled back to an older state, may have forgotten
 /// promises. It takes part as a <i>newcomer</i>, without a vote, until it has caught up (<see cref="HasNewStore"/>).
+/// In a proposal, <c>Lives</c> and <c>LifeOf</c> are the incarnations of the proposed members.
 /// </remarks>
 internal sealed class AcceptorState(NodeSet knownNodes)
 {
@@ -21,7 +22,8 @@ internal sealed class AcceptorState(NodeSet knownNodes)
     private ulong[] _lastSeenSnapshot = [];
     private ulong _incarnation;
 
-    // The number that distinguishes this node's store from those on its earlier disks.
+    // Distinguishes this node's store from those on its earlier disks. It is an incarnation number: promises up to that
+    // incarnation were made on an earlier disk.
     private ulong _storeId;
 
     // Whether the cluster file, the machine's records or the store showed at the start that the cluster exists.
@@ -165,8 +167,8 @@ internal sealed class AcceptorState(NodeSet knownNodes)
         IncarnationList.Merge(_lastSeen, propose.Lives);
         RaiseLevel(propose.Level, effects);
 
-        // Start the memory when the protocol level first allows it. The store's id is an incarnation number: promises
-        // up to that incarnation were made on an earlier disk, so a new store is not expected to remember them.
+        // Start RecentPromises when the protocol level first allows it. A new store passes its id, so that it is not
+        // expected to remember the promises that were made on an earlier disk.
         if (Level >= FeatureLevel.NewDisks) RecentPromises ??= PromiseMemory.ForNewStore(HasNewStore ? _storeId : 0);
 
         // A view without other members is not recorded, because no peer can remember it.
@@ -201,7 +203,8 @@ internal sealed class AcceptorState(NodeSet knownNodes)
     /// <summary>
     /// Records what an installed view shows about this node and its peers. The failover that follows the view should
     /// not wait for the disk, so only a change to this node's own newcomer status is written at once. A peer's new
-    /// incarnation is written in a separate step (<c>MemoryDue</c>), and everything else with the next write.
+    /// incarnation is written in a separate step, by the zero-delay timer <c>MemoryDue</c>. Everything else is stored
+    /// with the next write.
     /// </summary>
     public void MergeFrom(View view, NodeId self, Effects effects)
     {
@@ -211,6 +214,8 @@ internal sealed class AcceptorState(NodeSet knownNodes)
         var hasUnrecordedIncarnation = RecentPromises is not null && !RecentPromises.KnowsIncarnationsOf(view, self);
         if (hasUnrecordedIncarnation) effects.After(TimeSpan.Zero, new MemoryDue());
         RecentPromises = RecentPromises?.With(view);
+
+        // Update this node's newcomer status. WentBack lists the members whose stores were found to be rolled back.
         var statusBefore = (HasNewStore, _hasMetCluster);
         var wasRolledBack = view.WentBack.Contains(self);
         if (wasRolledBack)

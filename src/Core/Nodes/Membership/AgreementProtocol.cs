@@ -19,6 +19,10 @@ namespace Ocf.Nodes;
 /// </list>
 /// The timer <c>RepeatDue</c> retransmits lost messages, and <c>LookDue</c> makes membership check its timeouts. A
 /// node's <i>group</i> is the set of nodes with which, judging by its contacts, it should be in a view.
+/// <para>
+/// A <i>joiner</i> is a node that a proposal adds to the current view. <i>Outright quorum</i> is quorum without having
+/// to win a tie. The <c>acceptor</c> holds this node's persisted promise: its epoch, founder and protocol level.
+/// </para>
 /// </remarks>
 internal sealed class AgreementProtocol(MembershipState state, AcceptorState acceptor)
 {
@@ -154,7 +158,6 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState acc
         if (!onlyAddsNodes || now - proposal.SentAt < state.GetAgreementTimeout(members)) return false;
         var onlySlowDisksAreMissing = (currentMembers & state.Contacts.SlowDisks).Contains(proposal.AwaitedMembers);
 
-        // Outright quorum is quorum without having to win a tie.
         if (!onlySlowDisksAreMissing || !state.Contacts.HasOutrightQuorum(currentMembers)) return false;
         var voters = proposal.FindVoters();
         if (state.Electorates.Quorum is { } quorum) return quorum.Decide(voters).IsLost;

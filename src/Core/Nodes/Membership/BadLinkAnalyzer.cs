@@ -8,8 +8,7 @@ namespace Ocf.Nodes;
 /// </summary>
 /// <remarks>
 /// <c>connectivity.Said</c> holds the last heartbeat of each node, by node index. A narrow link is a bad link that
-/// loses large packets. An outright quorum is one that needs no tie-break. On a node set, <c>+</c> and <c>-</c> add and
-/// remove nodes, and <c>a.Contains(b)</c> means that all nodes of <c>b</c> are in <c>a</c>.
+/// loses large packets. An outright quorum is one that needs no tie-break.
 /// </remarks>
 /// <param name="heardNodes">This node, and the nodes that it or its contacts hear.</param>
 internal readonly struct BadLinkAnalyzer(Connectivity connectivity, NodeSet heardNodes, VoteCounter votes)
@@ -35,7 +34,7 @@ internal readonly struct BadLinkAnalyzer(Connectivity connectivity, NodeSet hear
         return lossy.IsEmpty || MayLeaveOut(lossy) ? lossy : NodeSet.Empty;
     }
 
-    /// <summary>Whether the heard nodes still have quorum without the given ones.</summary>
+    /// <summary>Whether the heard nodes still have an outright quorum without the given ones.</summary>
     public bool MayLeaveOut(NodeSet nodes) => votes.HasOutrightQuorum(heardNodes - nodes);
 
     /// <summary>Whether these are two nodes with the same votes.</summary>
@@ -48,9 +47,7 @@ internal readonly struct BadLinkAnalyzer(Connectivity connectivity, NodeSet hear
 
     /// <summary>
     /// Returns the nodes to exclude because their links to most members lose many heartbeats, in either direction. Such
-    /// nodes would leave and rejoin with every burst of losses, and delay each agreement. A member stays as long as no
-    /// contact is lost and no delivery stalls. If the healthy members lack a majority, only
-    /// <see cref="FindFaultyUsingJoiners"/> can exclude a node.
+    /// nodes would leave and rejoin with every burst of losses, and delay each agreement on a view.
     /// </summary>
     /// <param name="hasLostContact">True if contact with a member was lost since the view was installed.</param>
     public NodeSet FindNodesToExclude(View view, bool hasLostContact)
@@ -58,10 +55,11 @@ internal readonly struct BadLinkAnalyzer(Connectivity connectivity, NodeSet hear
         Invariant.That(view.Contains(connectivity.Self), view, connectivity.Self);
         var members = view.Nodes;
         if (BadLinkEnds.IsEmpty || !votes.HasOutrightQuorum(members)) return NodeSet.Empty;
-        // InSameLifeAs returns the members that still run the incarnation with which they joined the view. The others
-        // are disregarded, because a new incarnation does not hear its peers yet
-        // (scenario a-restarted-member-is-no-witness-against-a-well-node).
+        // Only members that have not restarted since they joined the view count as evidence, because a new incarnation
+        // does not hear its peers yet (scenario a-restarted-member-is-no-witness-against-a-well-node).
         var notRestarted = view.InSameLifeAs(connectivity);
+
+        // Find the faulty nodes. If the other members lack a quorum, the members' links alone are no proof.
         var faulty = NodeSet.Empty;
         foreach (var node in connectivity.Reachable | members)
             if (IsAtFault(node, members, notRestarted))
@@ -137,15 +135,16 @@ internal readonly struct BadLinkAnalyzer(Connectivity connectivity, NodeSet hear
         // Silence alone is no evidence, because it may be brief. But the examined node is already known to have a bad
         // link, so each member that does not hear it at all counts as another bad link.
         badPeers |= connectivity.DeafTo(NodeSet.Of(node), notRestarted & (connectivity.Reachable - node));
-        if (2 * badPeers.Count < members.Count) return false;
+        var hasBadLinksToHalfOfMembers = 2 * badPeers.Count >= members.Count;
+        if (!hasBadLinksToHalfOfMembers) return false;
 
-        // If the node has good links to a majority, the other ends are at fault
+        // A node is at fault unless it has a quorum together with the members to which it has good links
         // (scenario good-links-to-most-votes-keep-a-member).
         var withGoodLinks = (members & heardNodes) - badPeers + node;
         if (!votes.HasOutrightQuorum(withGoodLinks)) return true;
 
-        // A node that wants to join delays the agreement, so two bad links are enough to keep it out. One is not
-        // (scenario one-bad-link-keeps-no-node-out).
+        // With such a quorum, a member is not at fault. A joiner would delay the agreement on a view, so two bad links
+        // still keep it out, although one does not (scenario one-bad-link-keeps-no-node-out).
         return !members.Contains(node) && badPeers.Count > 1;
     }
 
@@ -169,7 +168,8 @@ internal readonly struct BadLinkAnalyzer(Connectivity connectivity, NodeSet hear
     }
 
     /// <summary>
-    /// Returns the nodes that a node hears. Once a delivery has stalled, those behind narrow links do not count.
+    /// Returns the peers that a node hears. If the node's heartbeat reports that message delivery has stalled, the
+    /// peers behind narrow links do not count.
     /// </summary>
     private NodeSet GetFullyHeardPeers(NodeId node)
     {

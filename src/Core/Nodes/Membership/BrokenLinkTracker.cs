@@ -8,13 +8,17 @@ namespace Ocf.Nodes;
 /// gets a grace period to heal, because a view without one of its ends would get a healthy node fenced for a brief
 /// disturbance. The period is also used to gather evidence of which end is at fault.
 /// </summary>
+/// <remarks>
+/// If n1 and n2 stop hearing each other while n3 hears both, membership at first treats n1 and n2 as still in contact.
+/// If the link is still broken when its grace period expires, both nodes appear in <see cref="ExpiredEnds"/>.
+/// </remarks>
 internal sealed class BrokenLinkTracker
 {
     // The broken links of this update and of the previous one. The two lists are swapped to avoid allocations.
     private List<BrokenLink> _breaks = [];
     private List<BrokenLink> _previousBreaks = [];
 
-    // By node index: the other ends of that node's links that have been bad or broken.
+    // By node index: the peers to which that node's links have been lossy or broken since the first link broke.
     private NodeSet[] _troubledPeers = [];
 
     // The time from which IsOverdue is true: two heartbeats after a grace period first expired. Null while none has.
@@ -30,10 +34,10 @@ internal sealed class BrokenLinkTracker
     public NodeSet EndsInGracePeriod { get; private set; }
 
     /// <summary>
-    /// The one member that is an end of every broken link, and has had several bad (lossy) or broken links since the
-    /// first one broke (scenario a-lossy-coordinator-displaces-no-well-member). Empty if there is none. Evidence is
-    /// accumulated because a lossy link looks good now and then
-    /// (scenario a-link-that-heals-still-tells-which-node-is-lossy).
+    /// The member that is to blame for the broken links; empty unless exactly one qualifies. It is an end of every
+    /// broken link, and has had lossy or broken links to several peers since the first link broke (scenario
+    /// <c>a-lossy-coordinator-displaces-no-well-member</c>). Evidence is accumulated because a lossy link looks good
+    /// now and then (scenario <c>a-link-that-heals-still-tells-which-node-is-lossy</c>).
     /// </summary>
     public NodeSet FaultyNode { get; private set; }
 
@@ -53,19 +57,7 @@ internal sealed class BrokenLinkTracker
         if (_breaks.Count == 0) Array.Clear(_troubledPeers);
         FaultyNode = _breaks.Count == 0 ? NodeSet.Empty : FindFaultyNode(connectivity, members, contacts);
         ExpiredEnds = FindExpiredEnds(now, timing);
-        var twoBeats = timing.Heartbeat + timing.Heartbeat;
-        if (ExpiredEnds.IsEmpty)
-        {
-            _overdueAt = null;
-        }
-        else if (_overdueAt is null)
-        {
-            // LookDue is the timer that makes membership call Update again.
-            effects.After(twoBeats, LookDue.Instance);
-            _overdueAt = now + twoBeats;
-        }
-
-        IsOverdue = _overdueAt <= now;
+        UpdateOverdue(now, timing, effects);
         EndsInGracePeriod = NodeSet.Empty;
         foreach (var (first, second, _) in _breaks)
         {
@@ -78,6 +70,23 @@ internal sealed class BrokenLinkTracker
 
         Invariant.That(members.Contains(EndsInGracePeriod | ExpiredEnds) && !EndsInGracePeriod.Overlaps(ExpiredEnds),
             members, EndsInGracePeriod, ExpiredEnds);
+    }
+
+    private void UpdateOverdue(Instant now, TimingOptions timing, Effects effects)
+    {
+        var twoHeartbeats = timing.Heartbeat + timing.Heartbeat;
+        if (ExpiredEnds.IsEmpty)
+        {
+            _overdueAt = null;
+        }
+        else if (_overdueAt is null)
+        {
+            // LookDue is the timer that makes membership call Update again.
+            effects.After(twoHeartbeats, LookDue.Instance);
+            _overdueAt = now + twoHeartbeats;
+        }
+
+        IsOverdue = _overdueAt <= now;
     }
 
     /// <summary>Rebuilds the list of broken links, and starts the grace period of each new one.</summary>
@@ -112,7 +121,7 @@ internal sealed class BrokenLinkTracker
             if ((_troubledPeers[node.Index] & members).Count > 1) suspects += node;
         }
 
-        // Suspect only a node on every broken link, because otherwise the others would still have broken links
+        // Suspect only a node that is an end of every broken link, because excluding any other would leave broken links
         // (scenario several-cuts-leave-the-group-with-most-votes).
         foreach (var link in _breaks) suspects &= NodeSet.Of(link.First) + link.Second;
         return suspects.Count == 1 ? suspects : NodeSet.Empty;

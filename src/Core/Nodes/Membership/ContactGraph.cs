@@ -5,22 +5,23 @@ namespace Ocf.Nodes;
 
 /// <summary>
 /// Decides which nodes can form a view together, and which of them proposes it (paper 4.2.3). Two nodes are in contact
-/// when each hears the other and neither refuses the other. Nodes are split greedily into groups that are all in
-/// contact, after excluding those with bad links or that others refuse. Nodes with the same connectivity snapshot
-/// compute the same groups. <see cref="MembershipState"/> calls <see cref="Update"/> and then reads the results.
+/// when each hears the other and neither refuses the other. The nodes are split greedily into groups, within which all
+/// are in contact. Nodes with the same connectivity snapshot compute the same groups.
+/// <see cref="MembershipState"/> calls <see cref="Update"/> and then reads the results.
 /// </summary>
 /// <remarks>
-/// An update has four steps: rank the heard nodes and find the view that has quorum; exclude nodes; compute the
-/// contacts among the remaining candidates; and choose which nodes give way if links are broken or disks are slow.
-/// <para>
-/// A <i>leader</i> is the node that proposes a group's view. Nodes have a <i>rank</i>, their right to lead, and the
-/// members that joined earlier ("older" ones) rank higher. A node <i>refuses</i> a peer that has not responded to it.
-/// The timer <c>LookDue</c> causes another update.
-/// </para>
-/// <para>
-/// A broken link carries no heartbeats, and a bad link loses many. A lossy node is one that is blamed for such links.
-/// An outright quorum needs no tie-break. <c>connectivity.Said</c> holds each node's last heartbeat, by node index.
-/// </para>
+/// For example, the link between n1 and n3 breaks, and n2 still hears both. For a grace period n1 and n3 count as in
+/// contact, because the link may heal. After that the nodes split into two groups, such as {n1, n2} and {n3}.
+/// <para>Terms:</para>
+/// <list type="bullet">
+/// <item>A node <i>refuses</i> a peer that has not responded to it.</item>
+/// <item>A <i>broken</i> link carries no heartbeats, and a <i>bad</i> link loses many. The link's <i>ends</i> are its
+/// two nodes. A <i>lossy</i> node is one that is blamed for broken or bad links.</item>
+/// <item>An <i>excluded</i> node may join no group, because it has bad links or because other nodes refuse it.</item>
+/// <item>The <i>leader</i> is the node that proposes a group's view. A node's <i>rank</i> is its right to lead. Members
+/// that joined earlier ("older" ones) rank higher.</item>
+/// <item>An <i>outright</i> quorum needs no tie-break.</item>
+/// </list>
 /// </remarks>
 internal sealed class ContactGraph(NodeId self, ClusterConfiguration configuration)
 {
@@ -47,10 +48,10 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     // The nodes found to have a new disk since the view was installed. Their votes do not count yet.
     private NodeSet _newDisks;
 
-    // The nodes that only others hear. Used by IsPreferred, and empty if some view may have quorum.
+    // The nodes that only other nodes hear. They lose ties in IsPreferred. Empty while some view may have quorum.
     private NodeSet _indirectlyHeardNodes;
 
-    // The ends of bad links. Used by IsPreferred, and empty if some view may have quorum.
+    // The ends of bad links. They lose ties in IsPreferred. Empty while some view may have quorum.
     private NodeSet _withBadLinks;
 
     // The installed view, and when it was first seen.
@@ -59,7 +60,7 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     // Whether some heard node runs a release that predates the handling of bad links.
     private bool _hasEarlierRelease;
 
-    // Whether this node is excluded from the groups, and so is the only candidate.
+    // Whether this node is excluded. It then forms a group by itself, so _candidates contains only this node.
     private bool _isExcluded;
 
     // Since when a majority has been in a newer view without this node; null while that is not so.
@@ -77,7 +78,7 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     /// <summary>All nodes that may be members of some view now.</summary>
     public NodeSet Candidates => _candidates;
 
-    /// <summary>Members that have lost contact with another one, and may find it again.</summary>
+    /// <summary>The ends of the broken links that are still in their grace period, and so may heal.</summary>
     public NodeSet MembersWithPendingBreaks => _brokenLinks.EndsInGracePeriod;
 
     /// <summary>Whether a member of the view is gone, or has been out of contact with another for too long.</summary>
@@ -93,8 +94,8 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     public NodeSet DispensableSlowNodes => HasOutrightQuorum(_heardNodes - SlowDisks) ? SlowDisks : NodeSet.Empty;
 
     /// <summary>
-    /// Members that the next failover may leave out, for a slow disk or lost large packets. They must not coordinate
-    /// then, because a new coordinator does not know what they run.
+    /// The members that the next failover may leave out, for a slow disk or lost large packets. Such a member must not
+    /// be the coordinator: if it were left out, its successor would not know which resources it runs.
     /// </summary>
     public NodeSet UnfitToLead => DispensableSlowNodes | _losingLargePackets;
 
@@ -105,53 +106,59 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     public bool HasMajority => HasOutrightQuorum(FindBestGroup(_candidates));
 
     /// <summary>
-    /// The new votes of a configuration change, if all nodes in contact have applied them but no view here has them
-    /// yet; otherwise null.
+    /// The new votes of a configuration change, if all nodes in contact have applied them but this node has no view
+    /// with those votes yet; otherwise null.
     /// </summary>
     public Votes? PendingVotes { get; set; }
 
     private LossyNodeSelector LossySelector => field ??= new(_brokenLinks);
 
     /// <summary>
-    /// Recomputes the contacts from a connectivity snapshot. Also called with the same snapshot as time passes.
+    /// Recomputes the contacts from a connectivity snapshot. It is also called with an unchanged snapshot when the
+    /// timer <c>LookDue</c> expires, because some results depend on the time.
     /// </summary>
     /// <param name="refused">The nodes that this node refuses.</param>
     /// <param name="hasLostContact">True if contact with a member was lost since the view was installed.</param>
     public void Update(
         Instant now, Connectivity connectivity, View? view, NodeSet refused, bool hasLostContact, Effects effects)
     {
+        // Step 1: start with all heard nodes as candidates, rank them, and find the view that has quorum.
         _candidates = connectivity.HeardBy(connectivity.Reachable) + self;
         _heardNodes = _candidates;
         _candidates.MakeRoomIn(ref _contactsOf);
         SlowDisks = view?.Level >= FeatureLevel.BadLinks ? connectivity.SlowDisks : NodeSet.Empty;
         RankNodes(now, connectivity, view, effects);
+
+        // Collect the facts by which ChooseLeader and IsPreferred later choose between nodes.
         var mayHaveQuorum = !QuorateMembers.IsEmpty || HasOutrightQuorum(view?.Nodes ?? NodeSet.Empty);
         _indirectlyHeardNodes = mayHaveQuorum ? NodeSet.Empty : _candidates - connectivity.Hears - self;
         _hasEarlierRelease = HasCandidateWithEarlierRelease(connectivity);
         var badLinkAnalyzer = new BadLinkAnalyzer(connectivity, _heardNodes, _votes);
         _withBadLinks = mayHaveQuorum ? NodeSet.Empty : badLinkAnalyzer.BadLinkEnds;
 
-        // Exclude nodes for bad links, unless another view has the quorum. The members of that view decide then.
+        // Step 2: exclude nodes. If another view has the quorum, its members judge the bad links, not this node.
         var excluded = NodeSet.Empty;
         var isQuorumElsewhere = !QuorateMembers.IsEmpty && !QuorateMembers.Contains(self);
         if (view is { Level: >= FeatureLevel.BadLinks } && !isQuorumElsewhere)
             excluded = badLinkAnalyzer.FindNodesToExclude(view, hasLostContact);
 
-        // Ignore the refusals of a non-member with a stalled disk, because it cannot withdraw them
-        // (scenario a-deposed-coordinator-keeps-no-node-out).
+        // Exclude the refused nodes too. The refusals of a non-member with a slow disk do not count, because that node
+        // cannot withdraw them (scenario a-deposed-coordinator-keeps-no-node-out).
         var slowOutsiders = SlowDisks - QuorateMembers - self;
         var refusers = connectivity.Reachable - excluded - slowOutsiders;
         excluded |= FindRefusedNodes(connectivity, refused, refusers);
         if (HasBeenReplaced(now, view, effects)) excluded += self;
         _isExcluded = excluded.Contains(self);
 
-        // Ignore what excluded nodes report to hear, because that may be long out of date.
+        // Step 3: compute the contacts among the remaining nodes. Ignore whom the excluded nodes claim to hear, because
+        // their reports may be long out of date.
         var others = connectivity.HeardBy(connectivity.Reachable - excluded) - excluded;
         _candidates = (_isExcluded ? NodeSet.Empty : others) + self;
         FindMutualContacts(connectivity);
 
-        // InSameLifeAs returns the members that have not restarted since the view was installed.
+        // Step 4: choose the nodes that give way if links are broken or disks are slow.
         if (view is not null) UpdateBrokenLinks(now, connectivity, view, effects);
+        // InSameLifeAs returns the members that have not restarted since the view was installed.
         _lossyNodes = view?.Level >= FeatureLevel.BadLinks
             ? LossySelector.SelectNodesToDrop(
                 now, badLinkAnalyzer, QuorateMembers, view.InSameLifeAs(connectivity), configuration.Timing.Token)
@@ -178,7 +185,8 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
         var isFound = false;
         foreach (var node in _candidates)
         {
-            var newestLevel = connectivity.Said[node.Index].Newest; // Zero if this node has never heard that node.
+            // Said holds each node's last heartbeat. Its newest protocol level is zero if none has ever arrived.
+            var newestLevel = connectivity.Said[node.Index].Newest;
             isFound |= newestLevel is > 0 and < FeatureLevel.BadLinks;
         }
 
@@ -191,13 +199,15 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
         var fitMembers = QuorateMembers - _lossyNodes - SlowDisks;
         var hasSuccessor = MembersWithPendingBreaks.IsEmpty && !fitMembers.IsEmpty;
         if (!hasSuccessor || _lossyNodes.IsEmpty) return NodeSet.Empty;
+
+        // NarrowAmong returns the members whose links to a majority of the members lose large packets.
         return _lossyNodes & connectivity.NarrowAmong(QuorateMembers);
     }
 
     /// <summary>Computes each node's contacts: the nodes that it hears and that hear it.</summary>
     private void FindMutualContacts(Connectivity connectivity)
     {
-        // A node that only others hear is first assumed to hear everyone. The last loop removes the one-way contacts.
+        // A node's heartbeat says whom it hears. Without its heartbeat, assume that the node hears everyone.
         foreach (var node in _candidates)
         {
             var heardByNode =
@@ -206,6 +216,8 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
         }
 
         _contactsOf[self.Index] = connectivity.Hears & _candidates;
+
+        // Remove the one-way contacts.
         foreach (var node in _candidates)
             foreach (var other in _contactsOf[node.Index])
                 if (!_contactsOf[other.Index].Contains(node))
@@ -213,7 +225,8 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     }
 
     /// <summary>
-    /// Leaves out the nodes with slow disks when a member is lost, so that recovery does not wait for their promises.
+    /// Leaves out the nodes with slow disks when a member is lost. Each member of a new view must first write to its
+    /// disk, so a slow disk would delay the recovery.
     /// </summary>
     private void LeaveOutSlowDisks()
     {
@@ -253,9 +266,9 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     }
 
     /// <summary>
-    /// Returns the node that proposes a view of this group: the oldest member of the largest earlier view that is in
-    /// contact with all of them. While some node runs an earlier release, returns the lowest node, because that release
-    /// waits for it.
+    /// Returns the node that proposes a view of this group. That is the highest-ranked node: the oldest member of the
+    /// largest earlier view. If that node is the end of a broken link, another member of its view is preferred. While
+    /// some node runs an earlier release, the lowest-numbered node leads, because that release waits for it.
     /// </summary>
     public NodeId ChooseLeader(NodeSet group)
     {
@@ -279,8 +292,8 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     /// </summary>
     /// <remarks>
     /// During a change of votes, some peers may already have formed a view under the new votes, although they are a
-    /// majority only under the old votes. Ranking by the old votes, this node would wait for those peers to propose.
-    /// Ranking by the new votes, they wait for this node, so nobody would propose.
+    /// majority only under the old votes. Those peers rank by the new votes, and so wait for this node to propose. If
+    /// this node ranked by the old votes, it would wait for those peers, and nobody would propose.
     /// </remarks>
     private VoteCounter GetRankingVotes(View? view)
     {
@@ -361,7 +374,7 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     public void UseVotes(ClusterConfiguration votes) => _votes = _votes with { Votes = new Votes(votes.Nodes) };
 
     /// <summary>Weighs nodes by the view's electorates from now on. Returns true if that is a change.</summary>
-    /// <remarks>Electorates under which the view has lost are ignored, and the configured votes count.</remarks>
+    /// <remarks>If the electorates deny the view its quorum, they are ignored and the configured votes count.</remarks>
     /// <param name="winners">The members of the view, once it is known to have quorum; otherwise null.</param>
     public bool UseVotes(ViewQuorum? quorum, NodeSet? winners)
     {
@@ -492,6 +505,7 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
                 refusalWeight += _ranking.RanksBefore(peer, node) ? peers.Count : 1;
             }
 
+            // The node is refused if the weight of the refusals is at least half of the number of peers.
             if (refusalWeight > 0 && 2 * refusalWeight >= peers.Count) refused += node;
         }
 

@@ -4,8 +4,18 @@ namespace Ocf.Nodes;
 
 /// <summary>
 /// The base of the messages by which the members of one view replace their electorate (the voters and quorum rules).
-/// <see cref="ElectorateParticipant"/> describes the protocol. An attempt is one proposed electorate.
 /// </summary>
+/// <remarks>
+/// An "attempt" is one proposed electorate, and is numbered within its view. The protocol, which
+/// <see cref="ElectorateParticipant"/> implements, has these steps:
+/// <list type="number">
+/// <item>Each member sends <see cref="VoterReady"/> once its log has caught up.</item>
+/// <item>The coordinator sends <see cref="ElectorateProposed"/>. Each member stores that attempt, and confirms it with
+/// another <see cref="VoterReady"/>.</item>
+/// <item>The coordinator sends <see cref="ElectorateCommitted"/>. The attempt is then "established": it is the only
+/// electorate in force.</item>
+/// </list>
+/// </remarks>
 internal abstract record ElectorateMessage : Message
 {
     public override Channel Channel => Channel.Reliable;
@@ -32,7 +42,10 @@ internal sealed partial record ElectorateProposed(ViewId View, uint Attempt, Ele
 [Wire(3, 8), Since(FeatureLevel.Electorates)]
 internal sealed partial record ElectorateCommitted(ViewId View, uint Attempt) : ElectorateMessage;
 
-/// <summary>To the coordinator: the sender has stored that this attempt, a handover, is established.</summary>
+/// <summary>
+/// Tells the coordinator that the sender has stored this attempt as established. It is sent only if the attempt is a
+/// handover (see <see cref="HandoverWanted"/>).
+/// </summary>
 [Wire(3, 9), Since(FeatureLevel.Handovers)]
 internal sealed partial record HandoverStored(ViewId View, uint Attempt) : ElectorateMessage;
 

@@ -16,6 +16,10 @@ namespace Ocf.Nodes;
 /// <item>It receives <c>ElectorateProposed</c>, stores the attempt, and sends <c>VoterReady</c> with its number.</item>
 /// <item>It receives <c>ElectorateCommitted</c>, and stores that the attempt is the only electorate in force.</item>
 /// </list>
+/// <para>
+/// Before a view is installed, its members <i>promise</i> it, which means that they accept its proposal. With that
+/// promise, each member sends a <see cref="Report"/> of the electorates that it has stored.
+/// </para>
 /// A handover is an attempt by which leaving members pass the deciding vote to those that stay (the heirs).
 /// </remarks>
 internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration promisedConfiguration)
@@ -91,8 +95,8 @@ internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration pr
     }
 
     /// <summary>
-    /// Whether the given configuration has the promised votes but different quorum rules. Different votes cause a new
-    /// view anyway.
+    /// Whether <paramref name="latest"/> changes the quorum rules of the promised configuration. Returns false if it
+    /// changes the nodes' votes, because such a change causes a new view anyway.
     /// </summary>
     public bool IsOutdatedBy(ClusterConfiguration latest)
     {
@@ -115,7 +119,8 @@ internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration pr
         // A view inherits quorum if it directly follows a quorate view and has all its members. Any other view proves
         // its quorum later, by a witness's vote or when the log catches up.
         var inheritsQuorum = view.Electorates?.Inherits == true;
-        HasWonQuorum = inheritsQuorum && Quorum is { Ruling.IsLost: false };
+        var mayStillHaveQuorum = Quorum is { Ruling.IsLost: false };
+        HasWonQuorum = inheritsQuorum && mayStillHaveQuorum;
     }
 
     public void Step(in Input input, Effects effects)
@@ -152,6 +157,7 @@ internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration pr
                 break;
         }
 
+        // After any input, the coordinator checks whether it has something to report or to propose.
         _proposer?.ReportWitnessReachability(History.Newest.Identity, effects);
         if (Quorum is not null) _proposer?.ProposeNextIfNeeded(Quorum, History, promisedConfiguration, effects);
     }
@@ -159,12 +165,14 @@ internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration pr
     private void OnWitnessSeen(WitnessSeen seen, Effects effects)
     {
         _witness = seen;
+        // VoterReady also says which witness this node reaches, so repeat it with the new witness.
         if (_lastSentReady is not null) SendReady(_lastSentReady.Attempt, effects);
     }
 
     /// <summary>
     /// Called when the view's quorum is confirmed. Stores the view's electorates, unless <see cref="OnCaughtUp"/> has
-    /// done so. That must happen before a node with a new disk gets its vote, or it could vote by an old electorate.
+    /// done so. A node with a new disk must store them before it regains its vote. Otherwise it could vote under an old
+    /// electorate.
     /// </summary>
     public void OnQuorumConfirmed(Effects effects)
     {
@@ -184,6 +192,7 @@ internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration pr
         Store(_view.Electorates.History, _view.Id, effects);
         if (Quorum is null) return;
         SendReady(attempt: 0, effects);
+        // With last-man-standing, the coordinator may shrink the electorate to the members once the window has passed.
         if (_proposer is not null && promisedConfiguration.Quorum.LastManStanding is { } options)
             effects.After(options.Window, new ShrinkDue(_view.Id));
     }
@@ -210,8 +219,8 @@ internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration pr
 
     private void OnProposed(ElectorateProposed proposed, Effects effects)
     {
-        // If this node has promised a later view, that view is built on the report that was sent with the promise, and
-        // would not know this attempt.
+        // If this node has promised a later view, it has already reported its electorates for that view. An attempt
+        // that it stored now would be unknown to that view.
         var hasPromisedLaterView = _promisedView != proposed.View;
 
         // The coordinator makes a second attempt only after committing the first, which leaves one electorate in the

@@ -43,6 +43,7 @@ internal sealed class ElectorateProposer(View view)
     // Whether the last-man-standing window has passed, so that the voters may shrink to the members.
     private bool _mayShrink;
 
+    /// <summary>Records a member's report, and commits the current attempt once all members have stored it.</summary>
     public void OnReady(NodeId from, VoterReady ready, Effects effects)
     {
         Invariant.That(view.Contains(from), view, from);
@@ -57,6 +58,7 @@ internal sealed class ElectorateProposer(View view)
             effects.Send(view.Nodes, new ElectorateCommitted(view.Id, _attemptNumber));
     }
 
+    /// <summary>Called when the last-man-standing window has passed. Absent nodes may then lose their votes.</summary>
     public void OnShrinkDue() => _mayShrink = true;
 
     public void OnHandoverWanted(NodeSet heirs) => _heirs = heirs;
@@ -68,6 +70,7 @@ internal sealed class ElectorateProposer(View view)
         if (_unconfirmedHeirs.IsEmpty) effects.Raise(new HandoverDone(view.Id));
     }
 
+    /// <summary>Ends the current attempt, because its electorate is now committed ("established").</summary>
     public void OnEstablished() => _isAttemptInProgress = false;
 
     /// <summary>
@@ -96,6 +99,8 @@ internal sealed class ElectorateProposer(View view)
         if (_isAttemptInProgress || !_awaitedMembers.IsEmpty || quorum.Target is not { } target) return;
         if (_mayShrink) target = target.ShrinkTo(view.Nodes);
         if (target.Witness != WitnessScope.None) target = WithWitnessIdentity(target, history.Newest);
+
+        // If members are leaving and the heirs need the deciding vote, propose a handover, marked with this view's id.
         if (target.TryHandOverTo(_heirs, cluster) is { } handover)
             target = handover with { HandedOverIn = view.Id.Packed };
 
@@ -118,18 +123,22 @@ internal sealed class ElectorateProposer(View view)
     }
 
     /// <summary>
-    /// Whether a member reaches the enrolled witness. A degraded report comes from a member that reaches most quorum
-    /// disks but not all, and its identity packs one tag for each disk that it reaches. Release 0.2.0 sends zero
-    /// instead of the tags, and then counts as reaching the witness.
+    /// Whether a member reaches the enrolled witness. A report's <c>Identity</c> names the witness that the member
+    /// reaches, and is zero for none. A report is degraded if the member reaches most quorum disks but not all. Its
+    /// <c>Identity</c> then packs a tag (a short id) for each disk that the member reaches.
     /// </summary>
-    private static bool ReachesWitness(VoterReady report, ulong enrolledIdentity) => report.IsDegraded
-        ? report.Identity == 0 || DiskTags.AreMajority(DiskTags.Unpack(report.Identity), enrolledIdentity)
-        : report.Identity == enrolledIdentity;
+    private static bool ReachesWitness(VoterReady report, ulong enrolledIdentity)
+    {
+        if (!report.IsDegraded) return report.Identity == enrolledIdentity;
+
+        // Release 0.2.0 sends zero instead of the tags. Such a member counts as reaching the witness.
+        if (report.Identity == 0) return true;
+        return DiskTags.AreMajority(DiskTags.Unpack(report.Identity), enrolledIdentity);
+    }
 
     /// <summary>
-    /// Returns the target electorate with the identity of the witness that the members reach, which enrols that
-    /// witness. If no member reaches all quorum disks, the disks that some member reaches are enrolled instead. But if
-    /// those are all enrolled already, the identity is kept, so that a failed disk counts again as soon as it returns.
+    /// Returns the target electorate with the identity of the witness that the members reach. Committing that
+    /// electorate enrols the witness. Returns the target unchanged if there is no witness to enrol.
     /// </summary>
     private Electorate WithWitnessIdentity(Electorate target, Electorate newestElectorate)
     {
@@ -144,6 +153,8 @@ internal sealed class ElectorateProposer(View view)
         var identity = witnessReports.All(report => report.Identity == firstReport.Identity) ? firstReport.Identity : 0;
         if (firstReport.IsDegraded)
         {
+            // No member reaches all quorum disks, so enrol the disks that some member reaches. If these disks are all
+            // enrolled already, keep the old identity, so that a failed disk counts again as soon as it returns.
             var reachedTags = witnessReports.SelectMany(report => DiskTags.Unpack(report.Identity)).ToArray();
             var enrolledTags = DiskTags.Unpack(newestElectorate.Identity);
             var areAllEnrolled = reachedTags.All(enrolledTags.Contains);

@@ -3,11 +3,17 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Defines how many epochs and revisions are skipped when nodes continue without part of their history, after a
-/// takeover, a recovery or a restore. Every fencing token grows with the epoch of its view or with its revision in the
-/// replicated state. Skipping more of both than the lost part can have used keeps the tokens increasing, as etcd's
-/// revision bump does.
+/// Defines how many epochs and revisions are skipped when nodes continue without part of their history, so that fencing
+/// tokens keep increasing. It works like etcd's revision bump.
 /// </summary>
+/// <remarks>
+/// Every fencing token grows with the epoch of its view or with its revision in the replicated state. The lost part of
+/// the history may have used higher ones than the remaining nodes know, so these nodes skip more than it can have used.
+/// That is needed in three cases:
+/// 1. A takeover: one node of a two-node cluster continues without having met its peer.
+/// 2. A recovery: the survivors continue after the majority was lost for good.
+/// 3. A restore: the cluster continues from a backup.
+/// </remarks>
 internal static class EpochGaps
 {
     /// <summary>The epochs skipped in a takeover, for the views that one node of a pair may have formed.</summary>
@@ -58,8 +64,9 @@ internal static class EpochGaps
         // The founding node's clock may have been ahead, as with a hardware clock in local time, so the count begins a
         // day before the recorded date. Otherwise two recoveries before that date would both count zero views, and
         // issue the same fencing tokens (scenario two-recoveries-differ-although-the-founders-clock-was-ahead).
-        var elapsedOfExtraDay = ageInSeconds < 0 ? SecondsPerDay + ageInSeconds : SecondsPerDay;
-        return MaxViewsWithin(elapsedOfExtraDay) + MaxViewsWithin(ageInSeconds);
+        var isBeforeRecordedDate = ageInSeconds < 0;
+        var secondsBeforeRecordedDate = isBeforeRecordedDate ? SecondsPerDay + ageInSeconds : SecondsPerDay;
+        return MaxViewsWithin(secondsBeforeRecordedDate) + MaxViewsWithin(ageInSeconds);
     }
 
     /// <summary>Returns the epoch at which a generation begins. A generation's number is a packed view id.</summary>

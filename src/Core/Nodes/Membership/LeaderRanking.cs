@@ -11,12 +11,15 @@ internal sealed class LeaderRanking(NodeSet configured)
 {
     private Place[] _ranks = new Place[configured.IndexLimit];
 
-    /// <summary>The heard members of a view that has a majority of the votes; empty if there is no such view.</summary>
+    /// <summary>
+    /// The ranked nodes that are in a view with a majority of the votes; empty if there is no such view.
+    /// </summary>
     public NodeSet MajorityMembers { get; private set; }
 
-    /// <summary>Recomputes the order from a connectivity snapshot.</summary>
+    /// <summary>Recomputes the order of <paramref name="nodes"/> from a connectivity snapshot.</summary>
     /// <param name="isViewRecent">
-    /// True if the view is so recent that members that have not installed it are about to.
+    /// True if this node has only just installed <paramref name="view"/>. A member that still announces an older view
+    /// is then expected to install the new one shortly.
     /// </param>
     public void Update(
         NodeSet nodes, Connectivity connectivity, View? view, bool isViewRecent, NodeSet slowDisks, VoteCounter votes)
@@ -27,6 +30,7 @@ internal sealed class LeaderRanking(NodeSet configured)
         foreach (var node in nodes)
         {
             var nodeView = InferViewOf(node, connectivity, view, isViewRecent);
+            // This node's own view lists its members by age. In any other view, only the founder's age is assumed.
             int olderMemberCount;
             if (nodeView == view?.Id) olderMemberCount = view.PlaceOf(node);
             else olderMemberCount = nodeView.Founder == node ? 0 : 1;
@@ -85,6 +89,7 @@ internal sealed class LeaderRanking(NodeSet configured)
     /// </remarks>
     private static ViewId InferViewOf(NodeId node, Connectivity connectivity, View? view, bool isViewRecent)
     {
+        // Said holds the last heartbeat of each node.
         var heartbeat = connectivity.Said[node.Index];
         var nodeView = ViewId.FromPacked(heartbeat.Beacon);
         if (view is null || nodeView.CompareTo(view.Id) > 0) return nodeView;

@@ -3,18 +3,18 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Decides, for <see cref="ContactGraph"/>, which end of a broken link is left out of the next view (paper 4.2.3). It
-/// prefers to drop a node whose other links lose heartbeats, and uses the newest evidence that tells the two ends
-/// apart: first the current bad links, then those since the link broke, then those shortly before.
+/// Decides, for <see cref="ContactGraph"/>, which end of a broken link is left out of the next view (paper 4.2.3). If
+/// n1 and n2 lose contact, one of them must go. If n2 also loses heartbeats on its other links, then n2 is chosen.
 /// </summary>
 /// <remarks>
 /// A bad link loses heartbeats, and a broken link has lost contact altogether. A lossy node has bad links to several
-/// peers. <c>ExpiredEnds</c> are the nodes at the ends of links that have stayed broken beyond their grace period.
+/// peers. The newest evidence that tells the two ends apart decides: first the current bad links, then the bad links
+/// since the break, and then those shortly before the break.
 /// </remarks>
 internal sealed class LossyNodeSelector(BrokenLinkTracker brokenLinks)
 {
     // How many token timeouts a suspect must be without a bad link to be cleared. A longer memory would blame a node
-    // that is healthy again (scenario losses-that-are-over-decide-no-cut).
+    // that is healthy again (scenario `losses-that-are-over-decide-no-cut`).
     private const int TokensToClear = 12;
 
     // Nodes that have recently been lossy.
@@ -42,24 +42,27 @@ internal sealed class LossyNodeSelector(BrokenLinkTracker brokenLinks)
         _observers = observers;
         UpdateSuspects(now, lossy, links.BadLinkEnds, token);
 
+        // The nodes at the ends of the links that have stayed broken beyond their grace period.
+        var brokenEnds = brokenLinks.ExpiredEnds;
+
         // First evidence: one end is lossy right now.
-        if (lossy.Overlaps(brokenLinks.ExpiredEnds)) return lossy;
+        if (lossy.Overlaps(brokenEnds)) return lossy;
 
-        // Second evidence: the bad links since the break. FaultyNode, if any, is an end of every broken link.
-        var blamed = brokenLinks.FaultyNode.IsEmpty
-            ? links.FindWorseEnd(brokenLinks.ExpiredEnds, members)
-            : brokenLinks.FaultyNode;
+        // Second evidence: FaultyNode is an end of every broken link, and has had several bad links since the break.
+        // Without such a node, blame the end that hears fewer of the nodes outside the view.
+        var blamed = brokenLinks.FaultyNode.IsEmpty ? links.FindWorseEnd(brokenEnds, members) : brokenLinks.FaultyNode;
 
-        // Third evidence: only one of two ends with equal votes was lossy before the break. This is needed because the
-        // bad links of a node may seem good throughout a break (scenario earlier-losses-tell-which-end-is-lossy).
-        var areAllEndsSuspects = _suspects.Contains(brokenLinks.ExpiredEnds);
-        if (blamed.IsEmpty && links.AreEqualPair(brokenLinks.ExpiredEnds) && !areAllEndsSuspects)
-            blamed = _suspects & brokenLinks.ExpiredEnds;
+        // Third evidence: the two ends have equal votes, and only one was lossy before the break. This is needed
+        // because the bad links of a node may seem good throughout a break
+        // (scenario `earlier-losses-tell-which-end-is-lossy`).
+        var areAllEndsSuspects = _suspects.Contains(brokenEnds);
+        if (blamed.IsEmpty && links.AreEqualPair(brokenEnds) && !areAllEndsSuspects) blamed = _suspects & brokenEnds;
 
         // Drop the blamed node too, unless the remaining nodes would lose quorum.
         return !blamed.IsEmpty && links.MayLeaveOut(lossy | blamed) ? lossy | blamed : lossy;
     }
 
+    /// <summary>Makes the lossy nodes suspects, and clears each suspect that has long had no bad link.</summary>
     private void UpdateSuspects(Instant now, NodeSet lossy, NodeSet withBadLinks, TimeSpan token)
     {
         Invariant.That(withBadLinks.Contains(lossy), withBadLinks, lossy);

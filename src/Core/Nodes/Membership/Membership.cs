@@ -5,27 +5,28 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// The node membership component (paper 4.2.3), which gives the nodes of a partition an agreed view. The oldest member
-/// leads: it proposes, in a new epoch, the nodes that are in contact with each other. Each of them persists a promise
-/// to join nothing older, and accepts. When all have accepted, the leader installs the view.
+/// The node membership component (paper 4.2.3), which gives the nodes of a partition an agreed view.
 /// </summary>
 /// <remarks>
-/// The epoch guarantees agreement. A node accepts only once per epoch and a founder proposes only once per epoch, and
-/// both facts survive a crash. So two different member lists never share a view id, even if messages are lost, delayed
-/// or duplicated.
+/// A view is formed in three steps:
+/// <list type="number">
+/// <item>Each node computes its <em>group</em>: the nodes with which it should be in a view.</item>
+/// <item>The oldest member of the group is the <em>leader</em>, and proposes the group in a new epoch. The leader that
+/// proposed a view is called that view's <em>founder</em>.</item>
+/// <item>Each node persists a <em>promise</em> to join nothing older, and accepts. When all have accepted, the leader
+/// installs the view.</item>
+/// </list>
+/// A node accepts only once per epoch and a founder proposes only once per epoch, and both facts survive a crash. So
+/// two different member lists never share a view id, even if messages are lost, delayed or duplicated.
 /// <para>
-/// The founder of a view is the leader that proposed it. A node starts in the phase <c>Listening</c>, in which it only
-/// collects heartbeats. It is then <c>Stable</c>, except that it is <c>Promised</c> between accepting another node's
-/// proposal and installing that view. It ends as <c>Departed</c>. A node's group is the set of nodes with which it
-/// should be in a view, and its beacon is the view id that its heartbeats announce. To refuse a node is to keep it out
-/// of the group for a while.
+/// A node starts in the phase <c>Listening</c>, in which it only collects heartbeats. It is then <c>Stable</c>, except
+/// that it is <c>Promised</c> between accepting another node's proposal and installing that view. It ends as
+/// <c>Departed</c>. A node's <em>beacon</em> is the view id that its heartbeats announce. To <em>refuse</em> a node is
+/// to keep it out of the group for a while.
 /// </para>
 /// <para>
-/// This folder turns connectivity into an agreed <c>View</c>. <see cref="ContactGraph"/> decides which nodes can form
-/// one, <see cref="ViewChangeGracePeriod"/> decides when, and <see cref="AgreementProtocol"/> runs the protocol with
-/// each node's <see cref="AcceptorState"/>. <c>BrokenLinkTracker</c>, <c>BadLinkAnalyzer</c> and
-/// <c>LossyNodeSelector</c> choose whom to leave out when links fail. <c>ElectorateParticipant</c> replaces the
-/// electorates by which <c>ViewQuorum</c> judges a view.
+/// <see cref="ContactGraph"/> decides which nodes can form a view, <see cref="ViewChangeGracePeriod"/> decides when,
+/// and <see cref="AgreementProtocol"/> exchanges the messages.
 /// </para>
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -72,8 +73,8 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
     private readonly ViewChangeGracePeriod _gracePeriod;
     private readonly RollingRestartWindow _restartWindow = new();
 
-    // The leader whose proposal this node waits for, when the wait began, and how long after that beginning the current
-    // timer fires. Null if this node waits for no leader.
+    // This node's wait for a leader's proposal; null if it waits for no leader. Since is when the wait began. Deadline
+    // is a duration: how long after Since the current timer fires.
     private (NodeId Leader, Instant Since, TimeSpan Deadline)? _leaderWait;
 
     // The value of AgreementProtocol.Joiners that was last reported with JoinersPromised.
@@ -100,9 +101,10 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
     {
         get
         {
-            if (View is not { } view || view.Level >= _state.SupportedLevels.Newest
-                || view.Nodes == _state.EligibleMembers)
-                return [];
+            if (View is not { } view) return [];
+            if (view.Level >= _state.SupportedLevels.Newest) return [];
+            // If no node is absent, something else holds the level back.
+            if (view.Nodes == _state.EligibleMembers) return [];
             var missingFeatures = view.Level < FeatureLevel.ReplicatedState
                 ? "; locks, groups and the replicated state need level 2"
                 : "";
@@ -114,6 +116,8 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
     {
         var mustReconsider = StepEvent(input, effects);
         if (mustReconsider) ReconsiderView(input.Now, effects);
+
+        // The wait for a leader is over once this node has accepted a proposal, or has made its own.
         if (Phase == MembershipPhase.Promised || _agreement.Proposal is not null) _leaderWait = null;
         if (Phase == MembershipPhase.Promised) _gracePeriod.OnPromised();
         if (_agreement.Joiners != _reportedJoiners)
@@ -121,6 +125,8 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
             _reportedJoiners = _agreement.Joiners;
             effects.Raise(new JoinersPromised(_reportedJoiners, View?.Id ?? ViewId.None));
         }
+
+        // Only a stable node has a proposal of its own, and no view is newer than what this node has promised.
         Invariant.That(
             _agreement.Proposal is null || Phase == MembershipPhase.Stable, _agreement.Proposal?.Epoch, Phase);
         Invariant.That(View is null || View.Id.Epoch <= _acceptor.Epoch, View, _acceptor.Epoch);
@@ -182,6 +188,7 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
                 OnTakeoverBegun(takeover);
                 return true;
             case LookDue:
+                // A timer has fired so that ReconsiderView checks the timeouts.
                 return true;
             case PastIsKnown or LogCaughtUp or ElectorateMessage or WitnessSeen or VoteGranted or ShrinkDue:
             case HandoverWanted:
@@ -193,9 +200,11 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
                 // Check for overdue members here too, because their timeout may have grown since its timer was set.
                 return !_agreement.FindOverdueNodes(input.Now).IsEmpty;
             case MemoryDue:
+                // A timer has fired for persisting what the installed view has shown about the peers.
                 _acceptor.Persist(effects);
                 return false;
             case DiskAsked:
+                // The liveness component measures the disk's speed with this test write.
                 _acceptor.WriteDiskProbe(effects);
                 return false;
             case ListenDue when Phase == MembershipPhase.Listening:
@@ -217,10 +226,11 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
         }
     }
 
+    /// <summary>Handles the decision of this node of a two-node cluster to continue without its peer.</summary>
     private void OnTakeoverBegun(TakeoverBegun takeover)
     {
         _acceptor.ObserveEpoch(takeover.Epoch);
-        // The takeover needs a view in a higher epoch, and this flag forces a new view.
+        // The takeover needs a view in a higher epoch. No messages were lost, but this flag forces a new view.
         _state.HasLostMessages = true;
     }
 
@@ -247,8 +257,8 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
         {
             // PastIsKnown means that a view with new nodes (nodes with empty stores) has gained quorum. A new node
             // normally gets its vote only once its log has caught up. It gets the vote now in two cases:
-            // - Below the level NewDisks, it stores no evidence that its cluster exists, so while it has no vote it
-            //   could help to found a second cluster.
+            // - The protocol level is below NewDisks. At such a level, the new node stores no evidence that its
+            //   cluster exists, so while it has no vote it could help to found a second cluster.
             // - All members are new, so they are founding the cluster and have nothing to catch up with.
             case PastIsKnown known when known.View == View?.Id && _acceptor.HasNewStore
                 && (View.Level < FeatureLevel.NewDisks || View.Newcomers == View.Nodes):
@@ -256,6 +266,7 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
                 _acceptor.MarkCaughtUp(effects);
                 return false;
             case LogCaughtUp done when done.View == View?.Id:
+                // This node has received the replicated log of its current view.
                 if (done.View == _acceptor.PromisedView) _state.Pair.OnCaughtUp(View, effects);
                 if (View.Electorates is not null)
                 {
@@ -284,6 +295,7 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
             case Accept accept:
                 return _agreement.OnAccept(input.Now, input.From, accept, effects);
             case HeldTooLong { Held: Accept accept } held:
+                // The disk stalled for so long that this node's acceptance came back unsent.
                 _agreement.OnAcceptDelayed(accept, held.To, effects);
                 return false;
             case Reject reject:
@@ -330,6 +342,7 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
         return true;
     }
 
+    /// <summary>Records which peers are reachable. Always returns true, so that the view is reconsidered.</summary>
     private bool OnConnectivityChanged(ConnectivityChanged changed)
     {
         _state.UpdateConnectivity(changed.Connectivity);
@@ -347,9 +360,9 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
         _state.SupportedLevels = started.Speaks;
         _acceptor.Restore(started, _state.Configuration.Properties.IsFounded);
 
-        // A new node that has evidence that its cluster exists must tell its peers not to found another one, and can do
-        // so only from the level Identity on. Raising the level is safe, because that evidence also shows that the
-        // cluster already has the level.
+        // A node with an empty store may have evidence that its cluster exists. It must then tell its peers not to
+        // found another cluster, which needs the protocol level Identity. Raising the level is safe, because the
+        // evidence also shows that the cluster already has that level.
         if (_acceptor is { MustNotFoundCluster: true, Level: < FeatureLevel.Identity }
             && started.Speaks.Contains(FeatureLevel.Identity))
         {
@@ -370,11 +383,15 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
     private void ReconsiderView(Instant now, Effects effects)
     {
         if (_state.IsListeningOrDeparted) return;
+
+        // Drop what has timed out, and compute the group from the remaining contacts.
         _state.Complaints.CheckTimeouts(now, effects);
         if (_agreement.MustProposeAgain(now)) _agreement.WithdrawProposal(effects);
         Refuse(_agreement.FindOverdueNodes(now), now, effects);
         var group = _state.ComputeGroup(now, effects, out var isOutsideBestGroup);
         _state.PublishBeacon(_acceptor.Level, effects);
+
+        // If this node has a proposal under way, keep waiting for its acceptances or withdraw it.
         if (_agreement.Proposal is { } proposal)
         {
             // A proposal cannot complete if one of its nodes is gone or has restarted. An extra node joins the next
@@ -384,6 +401,7 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
             _agreement.WithdrawProposal(effects);
         }
 
+        // If this node has accepted another node's proposal, keep waiting for that view or give it up.
         if (Phase == MembershipPhase.Promised)
         {
             if (ShouldWaitForFounder(group, isOutsideBestGroup)) return;
@@ -412,16 +430,22 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
             _agreement.BeginProposal(group & Reachable, effects);
     }
 
-    /// <summary>Whether the view that this node has promised can still be expected from its founder.</summary>
+    /// <summary>
+    /// Whether the view that this node has promised can still be expected from its founder.
+    /// <paramref name="isOutsideBestGroup"/> is true if better connected nodes form a group without this node.
+    /// </summary>
     private bool ShouldWaitForFounder(NodeSet group, bool isOutsideBestGroup)
     {
         var founder = _acceptor.Founder;
         var isViewExpected = _agreement.CanInstall && (Reachable - _state.Refusals.RefusedNodes).Contains(founder);
 
-        // Do not wait for a founder whose links lose large packets, because its view would not arrive
-        // (scenario a-node-that-loses-large-packets-stays-out-after-a-reboot).
-        isViewExpected &= isOutsideBestGroup || group.Contains(founder) || !LosesLargePackets(founder, group);
-        return isViewExpected && _state.IncarnationOf(founder) == _acceptor.FounderIncarnation;
+        // Do not wait for a founder that is outside the group and whose links lose large packets, because its view
+        // would not arrive (scenario a-node-that-loses-large-packets-stays-out-after-a-reboot).
+        var isFounderLossy = !isOutsideBestGroup && !group.Contains(founder) && LosesLargePackets(founder, group);
+        if (!isViewExpected || isFounderLossy) return false;
+
+        // A founder that has restarted has forgotten its proposal.
+        return _state.IncarnationOf(founder) == _acceptor.FounderIncarnation;
     }
 
     /// <summary>Whether the node's links to most nodes of the group lose large packets.</summary>
@@ -477,8 +501,8 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
         var reachesWholeGroup = Reachable.Contains(group);
         if (!isUrgent || !reachesWholeGroup) timeout += _state.Timing.Patience;
 
-        // Start the wait. Restart it for a new leader, or if the timeout has shrunk, because the leader may have had no
-        // reason to propose before.
+        // Start the wait, or restart it for a new leader. Also restart it if the timeout has shrunk: the view has only
+        // now become urgent, and the leader may have had no reason to propose before.
         if (_leaderWait is not { } wait || wait.Leader != leader || timeout < wait.Deadline)
         {
             _leaderWait = (leader, now, timeout);
@@ -486,6 +510,7 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
         }
         else if (now - wait.Since >= timeout)
         {
+            // The leader has not proposed in time. Refuse it, so that another member leads.
             _leaderWait = null;
             Refuse(NodeSet.Of(leader), now, effects);
             ReconsiderView(now, effects);

@@ -4,6 +4,12 @@ using Ocf.Kernel;
 
 namespace Ocf.Nodes;
 
+// The messages, records and events of the membership protocol. A view is formed as follows:
+// 1. One node, the "founder" of the view, sends Propose with a new epoch.
+// 2. Each proposed member writes a PromiseRecord and answers Accept, or answers Reject if it has promised that epoch or
+//    a newer one.
+// 3. When all members have accepted, the founder sends Install, and each member raises ViewInstalled.
+
 /// <summary>Proposes the members of the next view. Sent by the node that leads the partition.</summary>
 /// <param name="Lives">
 /// The proposed incarnations ("lives") of the members and remote nodes, by node index. Zero for other nodes.
@@ -50,7 +56,7 @@ public sealed partial record Propose(
 /// <param name="Born">The epoch in which the sender joined its current view; zero without a view.</param>
 /// <param name="View">The sender's current view, as <see cref="ViewId.Packed"/>.</param>
 /// <param name="Level">The protocol level that the sender has promised: the proposed one, or a newer one.</param>
-/// <param name="Before">The last view that the sender promised to another proposer, also packed.</param>
+/// <param name="Before">The packed id of the last view that the sender promised to another proposer.</param>
 /// <param name="Required">
 /// While the option <c>two-node</c> is being turned on or off: the nodes without which the sender's views lack quorum.
 /// </param>
@@ -60,13 +66,14 @@ public sealed partial record Propose(
 /// <param name="Memory">The evidence for detecting rolled-back disks. Absent below protocol level 4.</param>
 /// <param name="OnlyJoins">True if the sender has no vote yet, and has evidence that the cluster exists.</param>
 /// <param name="LastPairView">
-/// While <c>two-node</c> is being turned off: the packed id of the last view of both nodes in which the sender's log
-/// had every change that either node had committed alone. Otherwise zero. See <see cref="PairTransition"/>.
+/// Zero unless <c>two-node</c> is being turned off (see <see cref="PairTransition"/>). Under that option, either node
+/// may have committed changes alone. This is the packed id of the last view of both nodes in which the sender's log had
+/// all such changes.
 /// </param>
 /// <param name="PairEndedAfter">
-/// The packed id of the sender's last view before <c>two-node</c> was turned off, if its very next view had both nodes
-/// under the new votes. Otherwise zero. A member whose <paramref name="LastPairView"/> equals this id no longer needs
-/// its <paramref name="Required"/> nodes.
+/// The packed id of the sender's last view under <c>two-node</c>. It is zero unless the sender's very next view had
+/// both nodes and the new votes. If a member's <paramref name="LastPairView"/> equals this id, that member has missed
+/// no change, and no longer needs its <paramref name="Required"/> nodes for quorum.
 /// </param>
 [Wire(3, 1), ReleasedAt(2, 3)]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -183,7 +190,9 @@ public sealed record NodesDismissed(NodeSet Nodes) : Event;
 /// <summary>Lists the nodes that would have joined the view, but are kept out by <see cref="NodesBarred"/>.</summary>
 public sealed record NodesKeptOut(NodeSet Nodes) : Event;
 
-/// <summary>A disk of this node has held up an agreement for longer than a heartbeat, and works again.</summary>
+/// <summary>
+/// Reports that this node's disk has delayed the agreement on a view for longer than a heartbeat, and now works again.
+/// </summary>
 public sealed record AgreementHeldUp : Event;
 
 /// <summary>The timer that ends a starting node's wait for other nodes, after which it may propose a view.</summary>

@@ -8,8 +8,10 @@ namespace Ocf.Nodes;
 /// contacts, with the queries that decide whether a new view is needed.
 /// </summary>
 /// <remarks>
+/// Two nodes are in contact while each hears the other. A group is a set of nodes in contact that could form a view.
 /// A beacon is the packed view id that a node's heartbeats announce, and <c>Connectivity.Said</c> holds each node's
-/// last heartbeat by node index. A node stays out of this node's views for one of these reasons:
+/// last heartbeat by node index. A view is "spent" once messages that were sent in it may have been lost, and must then
+/// be replaced. A node stays out of this node's views for one of these reasons:
 /// <list type="bullet">
 /// <item>It is dismissed: about to be removed from the configuration.</item>
 /// <item>It is barred: a fence device is fencing it. A barred node that tries to join is kept out.</item>
@@ -19,8 +21,8 @@ namespace Ocf.Nodes;
 /// </remarks>
 internal sealed class MembershipState(NodeId self, ClusterConfiguration configuration)
 {
-    // The fields of the last BeaconSet that was raised.
-    private (ulong, int, NodeSet, bool) _reportedBeacon;
+    // The fields of the last BeaconSet that was raised, so that an unchanged beacon is not raised again.
+    private (ulong Beacon, int Level, NodeSet RefusedNodes, bool IsMajority) _reportedBeacon;
 
     // The last snapshot from liveness, which still includes remote and dismissed nodes.
     private Connectivity? _unfilteredConnectivity;
@@ -53,6 +55,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
 
     public VotesInForce Votes { get; } = new(configuration);
 
+    /// <summary>Tracks changes of the configuration to or from a two-node cluster.</summary>
     public PairTransition Pair { get; } = new();
 
     public ElectorateParticipant Electorates { get; } = new(self, configuration);
@@ -100,8 +103,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     public bool IsViewOutdated { get => field || Electorates.NeedsNewView; private set; }
 
     /// <summary>
-    /// Whether the view must be replaced by one with the same members: it is spent or outdated, and all members can
-    /// reach each other.
+    /// Whether the view must be replaced by one with the same members, because it is spent or outdated, a member has
+    /// moved on from it, or the votes have changed. The renewal waits while a broken link may still heal.
     /// </summary>
     public bool NeedsViewRenewal =>
         (HasLostMessages || IsViewOutdated || HasMemberAhead() || AreNewVotesReady)
@@ -115,13 +118,14 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     public NodeSet BarredNodes { get; set; }
 
     /// <summary>
-    /// The barred nodes that would join now, and are refused instead. Empty if the members have no majority, because
-    /// they may then need those nodes or, in a two-node cluster, be fenced by them in turn.
+    /// The barred nodes that would join now, and are refused instead. Empty if the members have no majority: they may
+    /// then need the barred nodes for quorum or, in a two-node cluster, be fenced by a barred node themselves.
     /// </summary>
     public NodeSet KeptOutNodes
     {
         get
         {
+            // A view below this protocol level does not keep nodes out.
             if (BarredNodes.IsEmpty || View is not { Level: >= FeatureLevel.BadLinks } view) return NodeSet.Empty;
             if (Connectivity is not { } connectivity) return NodeSet.Empty;
             var hasMajority = Contacts.HasOutrightQuorum(view.Nodes & connectivity.Reachable);
@@ -188,6 +192,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     {
         Invariant.That(!dismissed.Nodes.Contains(self), dismissed.Nodes, self);
         _dismissed = dismissed.Nodes;
+        // Filter the last snapshot again, because the eligible members have changed.
         if (_unfilteredConnectivity is { } connectivity) UpdateConnectivity(connectivity);
     }
 
@@ -240,6 +245,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         Invariant.That(wanted.Yielding.IsEmpty || wanted.Yielding.Contains(self), wanted.Yielding, self);
         _requestedRemotes = wanted.Nodes;
         DemotedNodes = wanted.Yielding;
+        // Outdated is the id of a view that must be replaced because of its remote nodes.
         var requestsNewView = wanted.Outdated == View?.Id;
         HasLostMessages |= requestsNewView;
     }
@@ -266,8 +272,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         return incarnations;
     }
 
-    /// <summary>Makes the choice of groups use the current electorates.</summary>
-    /// <returns>True if that changes how nodes are weighed.</returns>
+    /// <summary>Passes the current electorates to <see cref="Contacts"/>, which ranks groups by their votes.</summary>
+    /// <returns>True if that changes how the votes are counted.</returns>
     public bool UpdateVoteCounting() =>
         Contacts.UseVotes(Electorates.Quorum, Electorates.HasWonQuorum ? View?.Nodes : null);
 
@@ -280,6 +286,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         Invariant.That(View is null || view.Id.CompareTo(View.Id) > 0, view, View);
         View = view;
         Phase = MembershipPhase.Stable;
+
+        // The new view is outdated at once if the two-node option or the electorate's settings changed while it formed.
         IsViewOutdated = Votes.HasTwoNodeChangedSincePromise || Electorates.IsOutdatedBy(LatestConfiguration);
         Electorates.OnInstalled(view);
         UpdateVoteCounting();
@@ -365,8 +373,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     {
         var members = View?.Nodes ?? Contacts.QuorateMembers;
         var onlyAdds = !members.IsEmpty && group != members && group.Contains(members) && !HasLostMessages;
-        // A view is urgent only once some member is heard by no other. Members notice a mere broken link one after the
-        // other, and the leader may be the last.
+        // A view is urgent only once some member is heard by no other member. A single broken link is not urgent: the
+        // members notice it one after the other, and the node that must propose the view may be the last to notice.
         var isUrgent = !onlyAdds && !Contacts.SlowDisks.Overlaps(group) && Contacts.HasSilentMember;
         return isUrgent ? Timing.Consensus : 10 * Timing.Consensus;
     }
@@ -438,8 +446,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         Invariant.That(SupportedLevels.Contains(level), SupportedLevels, level);
         // The Spent flag is added below, so the packed view id itself must leave that bit free.
         Invariant.That((Beacon & ViewId.Spent) == 0, Beacon);
-        // Lost messages are not reported while a link is broken. A leader that has not learned of the break would form
-        // a new view at every round trip, and each would be spent at once (scenarios
+        // Lost messages are not reported while a link is broken. Otherwise a proposer that has not learned of the break
+        // would form a new view at every round trip, and each would be spent at once (scenarios
         // a-member-that-loses-packets-is-excluded-alone and a-view-is-not-renewed-again-while-a-link-stays-broken).
         var hasBrokenLink = !(Contacts.MembersWithPendingBreaks | _unreachedMembers).IsEmpty;
         var asksForView = (HasLostMessages && !hasBrokenLink) || IsViewOutdated;

@@ -5,19 +5,25 @@ namespace Ocf.Nodes;
 
 /// <summary>
 /// Keeps quorum safe while a cluster changes to or from <c>two-node</c>, like the joint consensus of Raft (paper
-/// 4.2.4). One node of a pair is a quorum by itself, which need not overlap with a majority under other votes. So after
-/// such a change both nodes of the pair are <see cref="RequiredNodes"/>: a view has quorum only if it includes them.
-/// That lasts until this node's log has caught up in such a view. By then both have the new votes on disk, and this
-/// node has everything that either committed alone.
+/// 4.2.4). A <i>pair</i> is a cluster of two nodes with one vote each. With <c>two-node</c>, one node of a pair is a
+/// quorum by itself.
 /// </summary>
 /// <remarks>
-/// The steps: <see cref="OnPromised"/> starts a transition, and <see cref="OnCaughtUp"/> ends it.
-/// <para>
-/// <see cref="OnInstalled"/> may end it sooner if the pair is being dissolved, for example by adding a third node. This
-/// is called the shortcut, and it has two conditions (scenario a-crash-as-two-node-ends-costs-no-quorum):
+/// The danger: n3 is added to the pair n1 and n2. Then n1 alone is a quorum under the old votes, while n2 and n3 are a
+/// majority under the new votes. A transition prevents that:
 /// <list type="number">
-/// <item>This node was in sync in some view V of both nodes (<see cref="LastPairView"/>). That means that its log had
-/// everything that either node had committed alone.</item>
+/// <item>This node <i>promises</i> a view under the new votes, which means that it accepts the proposal of that view
+/// (<see cref="OnPromised"/>). Both nodes of the pair become <see cref="RequiredNodes"/>: a view has quorum only if it
+/// includes them.</item>
+/// <item>This node's log catches up in such a view (<see cref="OnCaughtUp"/>), which ends the transition. By then both
+/// nodes have the new votes on disk, and this node has everything that either committed alone.</item>
+/// </list>
+/// <para>
+/// If the pair is being dissolved, as in the example, <see cref="OnInstalled"/> may end the transition sooner. This is
+/// called the <i>shortcut</i>, and it has two conditions (scenario a-crash-as-two-node-ends-costs-no-quorum):
+/// <list type="number">
+/// <item>This node was <i>in sync</i> in some view V of both nodes (<see cref="LastPairView"/>). That means that its
+/// log had everything that either node had committed alone.</item>
 /// <item>Some member has the proof that V was directly followed by a view of both nodes under the new votes
 /// (<see cref="PairEndedAfterView"/>). So neither node can have committed anything alone after V.</item>
 /// </list>
@@ -41,8 +47,8 @@ internal sealed class PairTransition
     // Whether the latest configuration has two-node. It may be newer than the promised one.
     private bool _latestHasTwoNode;
 
-    // The packed id of the last view of both nodes in which this node had everything that either had committed alone.
-    // Zero if there is none, or once a transition has started.
+    // The packed id of the last view of both nodes in which this node was in sync. When a transition starts, the value
+    // moves to LastPairView. Zero if there is none.
     private ulong _lastSyncedView;
 
     /// <summary>
@@ -83,8 +89,8 @@ internal sealed class PairTransition
             LastPairView = _stored.LastPairView;
         }
 
-        // After a recovery or a restore, the new generation's founders are required in the same way, because any of
-        // them may have the longest log.
+        // A recovery or a restore from a backup begins a new generation. All of its founders are required nodes,
+        // because any of them may have the longest log.
         if (started.Generation is { Role: GenerationRole.Founder } generation
             && (started.GetPendingRecovery() is not null || started.History is { IsNew: true }))
         {
@@ -152,8 +158,8 @@ internal sealed class PairTransition
         var mayUseShortcut = LastPairView != 0;
         var isProvedHere = LastPairView == PairEndedAfterView;
 
-        // If another member has the proof, the proposer leaves the view's required nodes empty. With electorates they
-        // may be empty for another reason, so the empty set counts as a proof only in a view without electorates.
+        // If another member has the proof, the node that proposes the view leaves its required nodes empty. In a view
+        // with electorates they may be empty for another reason, so there the empty set proves nothing.
         var isProvedByPeer = view is { Required.IsEmpty: true, Electorates: null };
         if (mayUseShortcut && (isProvedHere || isProvedByPeer)) CompleteTransition(effects);
     }
@@ -163,7 +169,8 @@ internal sealed class PairTransition
     {
         if (view.Nodes == _promisedPair) _lastSyncedView = view.Id.Packed;
 
-        // After catching up with the peer, only two-node that is in force, or is about to be, still matters.
+        // Having caught up with its peer, this node can forget earlier revisions with two-node. Only the promised and
+        // the latest configuration still matter. In any other view, it must assume that two-node was in use.
         _mayHaveHadTwoNode = view.Nodes != _promisedPair || _promisedHasTwoNode || _latestHasTwoNode;
         CompleteTransition(effects);
     }

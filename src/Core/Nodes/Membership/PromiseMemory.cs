@@ -9,16 +9,22 @@ public readonly partial record struct PromiseMark(ulong Incarnation, ulong Epoch
 
 /// <summary>
 /// A node's record of recent promises, its own and its peers', which it persists and sends with each
-/// <see cref="Accept"/>. From these the proposer detects that a store was rolled back, for example to a disk snapshot:
-/// a peer remembers a promise that the store lacks. The node has then lost writes too, and must not vote until it has
-/// caught up. A store that never had a vote is checked as well, because process groups form their primaries without the
-/// cluster's quorum.
+/// <see cref="Accept"/>. A promise is a node's stored agreement to join a proposed view. The proposer compares these
+/// records to detect that a store was rolled back, for example to a disk snapshot.
 /// </summary>
+/// <remarks>
+/// Suppose that n1 promises epoch 7, and n2 notes that in <c>Peers</c>. Then n1's disk is rolled back to a time when
+/// its <c>Own</c> ended at epoch 5. At the next view, n2 remembers a promise that n1 lacks. So n1 has lost writes too,
+/// and must not vote until it has caught up. A node that never had a vote is checked as well, because process groups
+/// choose their primary partition without the cluster's quorum.
+/// </remarks>
 /// <param name="Own">
 /// For each recent incarnation of this node, oldest first: its last promise of a view that had other members. Earlier
 /// incarnations cannot be checked.
 /// </param>
-/// <param name="Peers">By node index: that node's promise of the last view that was installed here with it.</param>
+/// <param name="Peers">
+/// By node index: the peer's promise of the last view that this node installed with that peer as a member.
+/// </param>
 [Wire, Since(FeatureLevel.NewDisks)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record PromiseMemory(
@@ -54,10 +60,10 @@ public sealed partial record PromiseMemory(
         if (recordedIncarnation == member.Incarnation) return true;
         if (!member.IsNew) return false;
 
-        // A member with a new store may stay unrecorded if it was never a member before, or if it was rolled back and
-        // so keeps its old mark. A member whose disk was replaced must be recorded. Otherwise this node could not tell,
-        // after a restart, that the member's old disk has come back
-        // (scenario the-snapshot-of-a-replaced-disk-continues-no-primary).
+        // The member has a new store (IsNew), and its incarnation is not recorded. That needs no update if it was never
+        // a member before, or if it was rolled back (WentBack) and so keeps its old mark. But a member whose disk was
+        // replaced must be recorded. Otherwise this node could not tell, after a restart, that the member's old disk
+        // has come back (scenario the-snapshot-of-a-replaced-disk-continues-no-primary).
         var wasNeverMember = recordedIncarnation == 0;
         return wasNeverMember || view.WentBack.Contains(member.Node);
     });
@@ -82,6 +88,7 @@ public sealed partial record PromiseMemory(
     internal PromiseMemory With(View installed)
     {
         PromiseMark[] peers = [.. Peers];
+        // Grow the array so that it has an element for each member.
         installed.Nodes.MakeRoomIn(ref peers);
         foreach (var member in installed.Members)
             if (!installed.WentBack.Contains(member.Node))

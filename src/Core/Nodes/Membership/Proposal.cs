@@ -5,9 +5,13 @@ namespace Ocf.Nodes;
 
 /// <summary>Collects the acceptances of a proposal on the proposing node, and builds the view from them.</summary>
 /// <remarks>
-/// The proposing node is called the founder. An <c>Accept</c> names two views by their packed ids: <c>View</c> is its
-/// sender's installed view, and <c>Before</c> is the last one that it promised to another proposer. <c>Born</c> is the
-/// epoch in which a member joined, which gives its age. A member is new if its store was empty or rolled back.
+/// <list type="number">
+/// <item>One node, the "founder" of the new view, proposes a set of members.</item>
+/// <item>Each member answers with an <c>Accept</c>, in which it promises to join no older view.</item>
+/// <item>When all have answered, the founder calls <see cref="BuildView"/>.</item>
+/// </list>
+/// A view orders its members by age, oldest first, and the oldest one coordinates. A member is "new", and has no vote,
+/// if its store was empty or was rolled back to an older state. A view id is "packed" into one number for comparison.
 /// </remarks>
 internal sealed class Proposal(Propose propose)
 {
@@ -36,12 +40,7 @@ internal sealed class Proposal(Propose propose)
         AwaitedMembers -= from;
     }
 
-    /// <summary>
-    /// Builds the view that all have accepted. Members of the founder's view keep their age, and all others join now,
-    /// so that a node that was partitioned cannot return as the oldest and take over from the members that kept
-    /// working. If the founder has no view, which happens only in a cluster with an earlier release, the members of the
-    /// newest view keep their age.
-    /// </summary>
+    /// <summary>Builds the view that all members have accepted.</summary>
     /// <param name="demoted">Members that would be poor coordinators now, and so count as the youngest.</param>
     /// <param name="configuration">The configuration with the promised votes.</param>
     /// <param name="quorateView">The founder's view, if it has quorum under its electorates; otherwise null.</param>
@@ -50,20 +49,18 @@ internal sealed class Proposal(Propose propose)
         Invariant.That(
             AwaitedMembers.IsEmpty && propose.Members.Contains(founder), AwaitedMembers, propose.Members, founder);
 
-        // The packed id of the view whose members keep their age. Zero stands for no view.
-        var continuedView = _accepts[founder.Index]?.View ?? 0;
-        if (continuedView == 0) continuedView = _accepts.Max(accept => accept?.View ?? 0);
+        var continuedView = FindContinuedView(founder);
 
-        // Stays true if no member has promised another view since the one that this view continues.
+        // Stays true if no member has promised another proposer a view after the continued one.
         var followsDirectly = true;
 
-        // The nodes without which the view has no quorum, while 'two-node' changes (see PairTransition).
+        // While the option 'two-node' is being turned on or off: the nodes without which the view has no quorum.
         var required = NodeSet.Empty;
         var rolledBack = FindRolledBackNodes();
 
-        // By node index: the newest incarnation with which any member has agreed to be in a view.
+        // By node index: the newest incarnation with which any member has agreed to be in a view. Every member needs an
+        // entry, or a confirmation that an older incarnation of the node is off would count again.
         var lastSeen = new ulong[_accepts[founder.Index]?.LastSeen.Count ?? 0];
-        // A view that lacks the last incarnation of a node would let an old confirmation that it is off count again.
         Invariant.That(lastSeen.Length >= propose.Members.IndexLimit, lastSeen.Length, propose.Members.IndexLimit);
         var ordered = new List<Member>(propose.Members.Count);
         foreach (var node in propose.Members)
@@ -71,8 +68,11 @@ internal sealed class Proposal(Propose propose)
             var accept = _accepts[node.Index];
             Invariant.That(accept is not null, propose.Members, AwaitedMembers);
             IncarnationList.Merge(lastSeen, accept.LastSeen);
-            followsDirectly &= accept.Before <= continuedView;
+            var lastViewPromisedElsewhere = accept.Before;
+            followsDirectly &= lastViewPromisedElsewhere <= continuedView;
             if (!HasPairEnded(accept)) required |= accept.Required;
+
+            // Born is the epoch in which the node joined its current view, or zero if it has no view.
             var keepsAge = accept.View == continuedView && accept.Born > 0 && !demoted.Contains(node);
             var isNew = accept.IsNew || rolledBack.Contains(node);
             ordered.Add(new Member(node, accept.Incarnation, keepsAge ? accept.Born : Epoch, isNew));
@@ -101,13 +101,27 @@ internal sealed class Proposal(Propose propose)
             electorates, rolledBack, mustNotFoundCluster);
     }
 
+    /// <summary>
+    /// Returns the packed id of the view whose members keep their age; zero for none. All other nodes count as joining
+    /// now, so a node that was partitioned cannot return as the oldest and take over from those that kept working.
+    /// </summary>
+    private ulong FindContinuedView(NodeId founder)
+    {
+        var founderView = _accepts[founder.Index]?.View ?? 0;
+        if (founderView != 0) return founderView;
+
+        // Only in a cluster with an earlier release can the founder have no view. Use the newest view of any member.
+        return _accepts.Max(accept => accept?.View ?? 0);
+    }
+
     /// <summary>Whether a rolled-back member once had a vote, or a member reports that the cluster exists.</summary>
     private bool HasEvidenceOfCluster(NodeSet rolledBack) =>
         rolledBack.Overlaps(FindVoters()) || _accepts.Any(accept => accept?.OnlyJoins == true);
 
     /// <summary>
-    /// Whether another acceptance proves that this member's change from <c>two-node</c> is complete, so that its
-    /// required nodes no longer apply. See <see cref="PairTransition"/>.
+    /// Whether it is proved that <c>two-node</c> has been turned off safely, so that this member's required nodes no
+    /// longer apply. The member names the last view of the pair in which its log was complete. Some acceptance must
+    /// confirm that the pair ended directly after that view. See <see cref="PairTransition"/>.
     /// </summary>
     private bool HasPairEnded(Accept accept) =>
         accept.LastPairView != 0 && _accepts.Any(other => other?.PairEndedAfter == accept.LastPairView);
@@ -121,14 +135,16 @@ internal sealed class Proposal(Propose propose)
         var rolledBack = NodeSet.Empty;
         foreach (var node in propose.Members)
         {
+            // Members of an earlier protocol level send no memory of promises.
             if (_accepts[node.Index] is not { Memory: { } ownMemory }) continue;
 
-            // A peer's marks hold, by node index, the last promise of each node that the peer remembers. A mark with
-            // incarnation zero means that the peer remembers no promise of that node.
             foreach (var peer in propose.Members - node)
-                if (_accepts[peer.Index]?.Memory?.Peers is { } marks && node.Index < marks.Count
-                    && marks[node.Index].Incarnation > 0 && ownMemory.LacksPromise(marks[node.Index]))
-                    rolledBack += node;
+            {
+                // By node index: the last promise of each node that the peer remembers. Incarnation zero means none.
+                if (_accepts[peer.Index]?.Memory?.Peers is not { } marks || node.Index >= marks.Count) continue;
+                var peerRemembersPromise = marks[node.Index].Incarnation > 0;
+                if (peerRemembersPromise && ownMemory.LacksPromise(marks[node.Index])) rolledBack += node;
+            }
         }
 
         return rolledBack;
@@ -149,8 +165,9 @@ internal sealed class Proposal(Propose propose)
         {
             if (_accepts[node.Index] is not { Electorates: { } report } accept) return null;
 
-            // Known is the newest view in which the member's log has caught up. A rolled-back store may have lost that
-            // log, so it counts as never having caught up (zero).
+            // Known is the newest view in which the member's log has caught up. The member may have lost that log if
+            // its store was rolled back, or if it has no vote in a cluster that exists already (OnlyJoins). It then
+            // counts as never having caught up (zero).
             var mayHaveLostLog = rolledBack.Contains(node) || accept.OnlyJoins;
             return report with { Known = mayHaveLostLog ? 0 : report.Known };
         }
@@ -161,8 +178,8 @@ internal sealed class Proposal(Propose propose)
         _accepts[node.Index] is { } accept && accept.View == view.Id.Packed && accept.Before <= accept.View;
 
     /// <summary>
-    /// Returns the remote nodes of the view. A remote node may work only in the proposed incarnation, which every
-    /// member has persisted.
+    /// Returns the remote nodes of the view. A remote node is included only if its proposed incarnation is the newest
+    /// that any member has seen. It may work only in that incarnation, which every member has persisted.
     /// </summary>
     private NodeSet FindRemoteNodes(ulong[] lastSeen)
     {

@@ -11,18 +11,23 @@ internal sealed class RollingRestartWindow
 {
     private Instant _endsAt;
 
-    /// <summary>Starts the period when a change is announced. Nodes restart one token after they learn of it.</summary>
+    /// <summary>
+    /// Starts the period when a change is announced. Nodes restart one token timeout after they learn of the change, so
+    /// the period lasts that long plus the grace period for a lost node (<c>timing.Patience</c>).
+    /// </summary>
     public void OnRestartAnnounced(Instant now, TimingOptions timing, Effects effects) =>
         Begin(now, timing.Token + timing.Patience, effects);
 
     /// <summary>
-    /// Starts the period if this incarnation was started for a change, because it may be the first with the new
-    /// configuration.
+    /// Starts the period if this node has just restarted to apply a new configuration. It may be the first node to do
+    /// so, and must then wait for the others.
     /// </summary>
     public void OnStarted(Instant now, ClusterConfiguration configuration, Effects effects)
     {
         Invariant.That(_endsAt == default, _endsAt);
-        if (configuration.Agreed.IsNew) Begin(now, configuration.Timing.Patience, effects);
+        // IsNew is false if the node has merely read the configuration from its disk, as in an ordinary start.
+        var hasRestartedForChange = configuration.Agreed.IsNew;
+        if (hasRestartedForChange) Begin(now, configuration.Timing.Patience, effects);
     }
 
     public bool IsUnderWay(Instant now) => now < _endsAt;
@@ -31,6 +36,7 @@ internal sealed class RollingRestartWindow
     {
         Invariant.That(duration > TimeSpan.Zero, duration);
         _endsAt = now + duration;
+        // This timer makes the membership protocol check its timeouts again when the period ends.
         effects.After(duration, LookDue.Instance);
     }
 }

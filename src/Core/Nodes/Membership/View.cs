@@ -64,8 +64,9 @@ public readonly partial record struct Member(NodeId Node, ulong Incarnation, ulo
 /// newer one, and never decreases.
 /// </param>
 /// <param name="After">
-/// The packed id of the previous view of the founder (the node that proposed this one), if no member has agreed to
-/// another in between; otherwise zero. If it is set, no other view with quorum can have come between the two.
+/// The packed id of the view that directly precedes this one, or zero if that is unknown. It is the previous view of
+/// the founder (the node that proposed this view), provided that no member has agreed to another view since. If it is
+/// set, no other view with quorum can have come between the two.
 /// </param>
 /// <param name="Remotes">
 /// The remote nodes that are to run resources in this view, each in its incarnation in <paramref name="LastSeen"/>.
@@ -81,10 +82,12 @@ public readonly partial record struct Member(NodeId Node, ulong Incarnation, ulo
 /// The voters and quorum rules in force. Null if no member has ever had a rule beyond the majority or <c>two-node</c>.
 /// </param>
 /// <param name="WentBack">
-/// The members whose stores were rolled back: they lack a promise that another member remembers.
+/// The members whose stores were rolled back. Each has forgotten a promise that it made in an earlier agreement on a
+/// view, and that another member remembers.
 /// </param>
 /// <param name="OnlyJoins">
-/// True if all members are new and an absent node may have the data. The view then has no quorum.
+/// True if the members may only join an existing cluster, and not found one: all of them have new stores, and an absent
+/// node may have the data. The view then has no quorum.
 /// </param>
 [Wire, ReleasedAt(2, 3)]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -153,8 +156,8 @@ public sealed partial record View(
     }
 
     /// <summary>
-    /// Returns the members that are not known to have restarted: the snapshot shows no newer incarnation ("life") of
-    /// them than this view does.
+    /// Returns the members that are not known to have restarted: the connectivity snapshot shows no newer incarnation
+    /// ("life") of them than this view does.
     /// </summary>
     public NodeSet InSameLifeAs(Connectivity picture)
     {
@@ -179,7 +182,7 @@ public sealed partial record View(
     /// <summary>The newest incarnation of a node with which any member ever agreed to be in a view, or zero.</summary>
     public ulong LastLifeOf(NodeId node) => node.Index < LastSeen.Count ? LastSeen[node.Index] : 0;
 
-    /// <summary>The epoch in which that member joined, or zero.</summary>
+    /// <summary>Returns the epoch in which a member joined, or zero if the node is not a member.</summary>
     public ulong BornOf(NodeId node)
     {
         foreach (var member in _members)

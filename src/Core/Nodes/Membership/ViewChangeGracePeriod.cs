@@ -7,13 +7,13 @@ namespace Ocf.Nodes;
 /// lets connectivity settle, so that several changes lead to one view instead of many.
 /// </summary>
 /// <remarks>
-/// The group is the set of nodes with which this node should be in a view, and the best group is the best connected
-/// one among all heard nodes. The durations come from the timing options: <c>Join</c> is the short interval at which
-/// membership messages are repeated, <c>Consensus</c> is the timeout of an agreement, and <c>Patience</c> is the grace
-/// period of a lost node, a little over two tokens.
+/// <see cref="Membership"/> passes in the <c>group</c>: the nodes with which this node should now be in a view. The
+/// "best group" is the best connected set among all heard nodes, and may lack this node. For example, if the link
+/// between n1 and n3 breaks and the best group is n1 and n2, then n3 is outside the best group.
 /// <para>
-/// A member is lost if it is gone, or has been out of contact with another member for too long. It is silent if no
-/// other member hears it. A pending break is a broken link that is still within its own grace period.
+/// The wait is made of three timing options. <c>Join</c> is the short interval at which membership messages are
+/// repeated. <c>Consensus</c> is the timeout of an agreement. <c>Patience</c> is the time that a lost node gets to
+/// return, a little over two tokens.
 /// </para>
 /// </remarks>
 internal sealed class ViewChangeGracePeriod(MembershipState state)
@@ -31,9 +31,8 @@ internal sealed class ViewChangeGracePeriod(MembershipState state)
     public void Reset() => _startedAt = null;
 
     /// <summary>
-    /// Called when this node has accepted another node's proposal. If the next check finds this node outside the best
-    /// group, it then counts as having just dropped out. That restarts the period, and so gives the proposer time for
-    /// another attempt.
+    /// Called when this node has accepted another node's proposal of a view. If the next check finds this node outside
+    /// the best group, the period restarts, which gives the proposer time for another attempt.
     /// </summary>
     public void OnPromised() => _wasOutsideBestGroup = false;
 
@@ -44,9 +43,9 @@ internal sealed class ViewChangeGracePeriod(MembershipState state)
     {
         Invariant.That(group.Contains(state.Self), group, state.Self);
 
-        // Restart the period when this node drops out of the best group. If n3 dies and n1 notices first, n1 seems
-        // worse connected than the others until they notice too. Had its period already run out for another reason, n1
-        // would at once form a view without them
+        // Restart the period when this node drops out of the best group. Suppose that n3 dies and n1 notices first.
+        // Then n1 seems worse connected than the others until they notice too. If n1's period had already run out for
+        // another reason, n1 would at once form a view without the others
         // (scenario the-first-member-to-miss-a-node-does-not-leave-the-majority).
         var hasJustDroppedOut = isOutsideBestGroup && !_wasOutsideBestGroup;
         if (_startedAt is null || hasJustDroppedOut) _startedAt = now;
@@ -71,14 +70,16 @@ internal sealed class ViewChangeGracePeriod(MembershipState state)
         var timing = state.Timing;
         var outsiderDelay = isOutsideBestGroup ? timing.Consensus : TimeSpan.Zero;
 
-        // The view already has the right members. Unless it must be renewed, a new one is probably wanted because a
-        // member still reports an older view. Wait, because that member may be about to install this one.
+        // The current view already has the right members. If it needs renewal, for example because the votes have
+        // changed, do not wait. Otherwise the likely cause is a member that still reports an older view. Wait, because
+        // that member may be about to install the current view.
         if (state.MatchesView(group)) return state.NeedsViewRenewal ? outsiderDelay : timing.Consensus;
 
-        // The coordinator has lost contact with a member that others still hear. The member may be dead, and the
-        // coordinator merely the first to notice, so give the others time to notice too. Otherwise another member would
-        // propose a view in vain, and after that failed attempt the coordinator could no longer be sure which resources
-        // the lost nodes run (scenario lost-large-packets-are-found-before-a-failover).
+        // A member is "lost" if it is gone or has long been out of contact with another member, and "silent" if no
+        // member hears it. If the coordinator has lost contact with a member that others still hear, that member may be
+        // dead and the coordinator merely the first to notice. So give the others time to notice too. Otherwise another
+        // member would propose a view in vain, after which the coordinator could no longer be sure which resources the
+        // lost nodes run (scenario lost-large-packets-are-found-before-a-failover).
         var isLostMemberStillHeard = state.Contacts.HasLostMember && !state.Contacts.HasSilentMember;
         if (isLostMemberStillHeard && IsCoordinatorAtBrokenLink()) return outsiderDelay + timing.Join;
 
@@ -87,16 +88,18 @@ internal sealed class ViewChangeGracePeriod(MembershipState state)
         var hasRestartedMember = group == state.View?.Nodes;
         if (hasRestartedMember || state.Contacts.HasLostMember) return outsiderDelay;
 
-        // Nodes that boot or reconnect get time to hear each other, so that they join in a single view. The wait is
-        // longer if some heard node is not in contact with all others yet.
+        // What remains is that nodes are booting or reconnecting. Give them time to hear each other, so that they join
+        // in a single view. A short wait is enough if every heard node (every candidate) is in the group already.
         var areAllHeardNodesInGroup = group == state.Contacts.Candidates;
         if (areAllHeardNodesInGroup) return outsiderDelay + timing.Join;
 
-        // A majority fences a node that has not joined within Patience, so the agreement must begin a token earlier.
+        // Some heard node is not in contact with all others yet, so wait longer. But a view with quorum fences a node
+        // that has not joined within Patience, so in such a view the agreement must begin one token earlier.
         var mayFence = state.View is { } view && state.Contacts.HasOutrightQuorum(view.Nodes);
         return outsiderDelay + (mayFence ? timing.Patience - timing.Token : timing.Patience);
     }
 
+    /// <summary>Whether the coordinator is at one end of a link that has just broken, and may still heal.</summary>
     private bool IsCoordinatorAtBrokenLink() =>
         state.View is { } view && state.Contacts.MembersWithPendingBreaks.Contains(view.Coordinator);
 }

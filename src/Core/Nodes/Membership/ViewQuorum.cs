@@ -4,24 +4,28 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Answers all quorum questions for a view that has electorates (paper 4.2.4). While the electorate is being replaced,
-/// several are in force, and a set of nodes has quorum ("wins") only if it wins under each of them. A plain electorate
-/// has no rule but the majority. docs/internals/quorum.md has the proof.
+/// Answers all quorum questions for a view that has electorates (paper 4.2.4). A set of nodes "wins" if it has quorum.
+/// docs/internals/quorum.md has the proof that two partitions never both win.
 /// </summary>
 /// <remarks>
-/// An attempt is an electorate that some view has proposed. It is established once all members of that view have stored
-/// it. The target is the electorate that the members want next. A handover is an attempt by which leaving members pass
-/// the deciding vote to those that stay (the heirs). A ruling is an outcome together with the rule that decided it.
-/// Outcomes are ordered from worst to best: <c>Lost</c>, <c>NeedsWitness</c>, <c>Won</c>.
+/// The members replace their electorate in three steps:
+/// <list type="number">
+/// <item>Their configurations agree on the electorate that they want next, the "target".</item>
+/// <item>A view proposes that electorate. The proposal is an "attempt". The old electorate and the attempts are now all
+/// in force, and a set of nodes wins only if it wins under each of them.</item>
+/// <item>Once all members of that view have stored the attempt, it is "established", and replaces the old one.</item>
+/// </list>
+/// A "handover" is an attempt by which leaving members pass the deciding vote to the members that stay (the heirs).
+/// <para>
+/// A "ruling" (<see cref="QuorumVerdict"/>) is an outcome together with the rule that decided it. Outcomes are ordered
+/// from worst to best: <c>Lost</c>, <c>NeedsWitness</c>, <c>Won</c>.
+/// </para>
 /// </remarks>
 internal sealed class ViewQuorum
 {
     private readonly View _view;
 
-    // The members' combined reports. These fields are used below:
-    // - Configured: the nodes that could be members.
-    // - Known: the packed id of the newest view in which some member's log has caught up.
-    // - Keepers: the members whose logs have caught up on their present disks.
+    // The members' reports of their electorates, combined.
     private readonly ViewElectorates _electorates;
     private readonly ClusterConfiguration _cluster;
 
@@ -48,7 +52,8 @@ internal sealed class ViewQuorum
         : null;
 
     /// <summary>
-    /// The nodes that may not have learnt that the plain majority is no longer in force, and may still count one.
+    /// The nodes that may not have learnt that the electorate has gained rules beyond the majority. Such a node may
+    /// still decide its quorum by the majority alone.
     /// </summary>
     public NodeSet UninformedNodes => _electorates.History.HasMajorityOnlyElectorate
         ? NodeSet.Empty
@@ -78,7 +83,7 @@ internal sealed class ViewQuorum
             // Members with outdated logs must not get the witness's vote. The witness checks their logs against the
             // views to which it has granted its vote, but it does not know the views that made attempts. So check those
             // here: some member must have caught up in the view of each such attempt, or in a later view.
-            var isUpToDate = AttemptsNeedingWitness.All(attempt => attempt.View <= _electorates.Known);
+            var isUpToDate = AttemptsNeedingWitness.All(attempt => attempt.View <= NewestCaughtUpView);
             return isUpToDate ? ruling : QuorumVerdict.FromResult(isWon: false, DecidingRule.Witness);
         }
     }
@@ -90,8 +95,8 @@ internal sealed class ViewQuorum
         {
             if (Ruling.Outcome != QuorumOutcome.NeedsWitness) return null;
             var identities = AttemptsNeedingWitness.Select(attempt => attempt.Electorate.Identity).Distinct();
-            var known = ViewId.FromPacked(_electorates.Known);
-            return new VoteWanted(_view.Id, [.. identities], known, _electorates.Keepers) { InForce = InForce };
+            var caughtUpView = ViewId.FromPacked(NewestCaughtUpView);
+            return new VoteWanted(_view.Id, [.. identities], caughtUpView, CaughtUpMembers) { InForce = InForce };
         }
     }
 
@@ -105,11 +110,12 @@ internal sealed class ViewQuorum
     {
         get
         {
+            // HandedOverIn is the view in which a handover created the electorate, or zero if no handover did.
             var hasWonByHandover = InForce[0].HandedOverIn != 0 && Ruling.Outcome == QuorumOutcome.Won;
             if (!hasWonByHandover) return null;
             if (Target is not { } target || !NeedsWitness(target, Members)) return null;
-            var known = ViewId.FromPacked(_electorates.Known);
-            return new VoteWanted(_view.Id, [target.Identity], known, _electorates.Keepers) { IsForRecord = true };
+            var caughtUpView = ViewId.FromPacked(NewestCaughtUpView);
+            return new VoteWanted(_view.Id, [target.Identity], caughtUpView, CaughtUpMembers) { IsForRecord = true };
         }
     }
 
@@ -126,6 +132,12 @@ internal sealed class ViewQuorum
 
     private NodeSet Members => _view.Nodes - _view.Remotes;
 
+    /// <summary>The packed id of the newest view in which some member's replicated log was up to date.</summary>
+    private ulong NewestCaughtUpView => _electorates.Known;
+
+    /// <summary>The members whose logs have been up to date at least once on their present disks.</summary>
+    private NodeSet CaughtUpMembers => _electorates.Keepers;
+
     /// <summary>The members whose stores were neither empty nor rolled back.</summary>
     private NodeSet MembersWithData => Members - _view.Newcomers;
 
@@ -136,7 +148,7 @@ internal sealed class ViewQuorum
     /// <summary>
     /// Returns the quorum rules of a view, or null if only the plain majority or <c>two-node</c> applies.
     /// </summary>
-    /// <param name="cluster">Supplies a plug-in's rule, and nothing else.</param>
+    /// <param name="cluster">Is used only for a quorum rule that a plug-in provides.</param>
     public static ViewQuorum? ForView(View view, ClusterConfiguration cluster) =>
         view.Electorates is { } electorates ? ForView(view, electorates, cluster) : null;
 
@@ -146,14 +158,14 @@ internal sealed class ViewQuorum
         var attempt = new ElectorateAttempt(_view.Id.Packed, Number: 0, established);
         var history = new ElectorateHistory([attempt], _electorates.History.Informed).MarkEstablished(Members);
 
-        // The established electorate may differ from the target and still fulfil it: it may add the enrolled witness's
-        // identity and address, have shrunk to the members, or be this view's handover. In these cases it replaces the
-        // target, so that no further change is awaited.
+        // The established electorate may differ from the target and still fulfil it. It then replaces the target, so
+        // that no further change is awaited. First, it may only add the enrolled witness's identity and address.
         var targetWithEnrolledWitness = Target is null
             ? null
             : Target with { Identity = established.Identity, Address = established.Address };
-        var isTargetReached =
-            established == targetWithEnrolledWitness || established == targetWithEnrolledWitness?.ShrinkTo(Members)
+        // Second, its voters may have shrunk to the present members. Third, it may be this view's handover.
+        var isTargetReached = established == targetWithEnrolledWitness
+            || established == targetWithEnrolledWitness?.ShrinkTo(Members)
             || established.HandedOverIn == _view.Id.Packed;
         var target = isTargetReached ? established : Target;
         return ForView(
@@ -161,8 +173,8 @@ internal sealed class ViewQuorum
     }
 
     /// <summary>
-    /// Returns the worst ruling of the electorates in force. The rules that can decide are tried in the order of their
-    /// enum values. Among equal outcomes, the ruling that needed the latest rule is returned.
+    /// Returns the worst ruling for these nodes under the electorates in force. An electorate tries its rules in the
+    /// order of <see cref="DecidingRule"/>. Among equal outcomes, the ruling with the latest rule is returned.
     /// </summary>
     public QuorumVerdict Decide(NodeSet nodes) => InForce.Select(electorate => electorate.Decide(nodes, _cluster))
         .MinBy(ruling => (ruling.Outcome, -(int)ruling.Rule));
@@ -184,8 +196,8 @@ internal sealed class ViewQuorum
         _view.Level >= FeatureLevel.Handovers && Target?.TryHandOverTo(heirs, _cluster) is not null;
 
     /// <summary>
-    /// Whether every later view with quorum must include one of these holders of a write. The target counts from the
-    /// start, because this view may establish it.
+    /// Whether every later view with quorum must include one of the <paramref name="holders"/>, the nodes that have
+    /// stored a write. The target is checked too, because this view may still establish it.
     /// </summary>
     public bool IsWriteQuorum(NodeSet holders)
     {
@@ -197,8 +209,8 @@ internal sealed class ViewQuorum
     }
 
     /// <summary>
-    /// Whether the <paramref name="queried"/> members of a quorate view together must have every write of earlier
-    /// views. <paramref name="behind"/> are those of them that may have forgotten some writes.
+    /// Whether the <paramref name="queried"/> members of a quorate view, taken together, are sure to have every write
+    /// of earlier views. <paramref name="behind"/> are the queried members that may have forgotten some writes.
     /// </summary>
     public bool IsReadQuorum(NodeSet queried, NodeSet behind)
     {
@@ -208,7 +220,8 @@ internal sealed class ViewQuorum
         {
             if (electorate.Decide(upToDate, _cluster).Outcome == QuorumOutcome.Won) return true;
 
-            // The witness vouches only for all members together, and only if the view needed its vote.
+            // Without a win of their own, the queried members rely on the witness, which checked their logs before it
+            // voted. That check covers only all members together, and was made only if the view needed the vote.
             return queried == Members && NeedsWitness(electorate, upToDate)
                 && NeedsWitness(electorate, MembersWithData);
         });

@@ -4,20 +4,21 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Counts votes for membership when it chooses among possible views (paper 4.2.3). This only estimates which nodes
-/// would have quorum. The quorum component makes the real decision, so safety does not depend on this type.
+/// Counts votes for the membership protocol when it chooses among possible views (paper 4.2.3). This only estimates
+/// which nodes would have quorum. The quorum component makes the real decision, so safety does not depend on this type.
 /// </summary>
 /// <param name="Zones">The nodes of each zone; empty if the cluster has no zones.</param>
 /// <param name="QuorumRules">
-/// The electorates of this node's view; null if it has none, or lacks quorum under them.
+/// The electorates in force in this node's current view: several while one replaces another. Null if the view has no
+/// electorates or lacks quorum under them, in which case the configured <paramref name="Votes"/> are counted.
 /// </param>
-/// <param name="QuorateMembers">The members of that view, once it is known to have quorum; otherwise null.</param>
+/// <param name="QuorateMembers">The current view's members, once it is known to have quorum; otherwise null.</param>
 internal readonly record struct VoteCounter(
     Votes Votes, IReadOnlyList<NodeSet> Zones, ViewQuorum? QuorumRules = null, NodeSet? QuorateMembers = null)
 {
     /// <summary>
-    /// A copy that uses only the configured votes, without electorates. Nodes in different views need it to agree on
-    /// which of them leads.
+    /// A copy that uses only the configured votes. Nodes in different views may know different electorates, so they use
+    /// this copy to reach the same answer on which of them leads.
     /// </summary>
     public VoteCounter WithoutElectorates => new(Votes, Zones);
 
@@ -35,8 +36,10 @@ internal readonly record struct VoteCounter(
             return ZoneTree.Weigh(Zones, allNodes, nodes, Votes.SumOf) > 0;
         }
 
-        // Nodes that include a whole view with quorum have quorum too. Others need a majority in every electorate.
+        // The current view has quorum, so any superset of its members has quorum too.
         if (QuorateMembers is { } quorateMembers && nodes.Contains(quorateMembers)) return true;
+
+        // Any other set needs more than half of the votes in every electorate.
         for (var i = 0; i < QuorumRules.InForce.Count; i++)
             if (QuorumRules.InForce[i].CompareToHalf(nodes) <= 0)
                 return false;
@@ -45,8 +48,8 @@ internal readonly record struct VoteCounter(
 
     /// <summary>
     /// Returns a rank that is higher for nodes that are more likely to have quorum. With electorates, the rank is the
-    /// predicted outcome. With zones, it is 1 for a quorum and otherwise 0. With neither it is always 0, because the
-    /// number of votes alone decides.
+    /// predicted outcome, in ascending order <c>Lost</c>, <c>NeedsWitness</c> or <c>Won</c>. With zones, the rank is 1
+    /// for a quorum and otherwise 0. With neither it is always 0, because the number of votes alone decides.
     /// </summary>
     public int RankQuorumChance(NodeSet nodes)
     {

@@ -4,10 +4,11 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Tracks which set of votes decides a view's quorum (paper 4.2.4). All members must count alike, so each proposal
-/// names its set. A node that has applied a configuration with new votes still accepts proposals with the old votes,
-/// until a view with the new votes is installed. Otherwise, if a node crashed during the change, the next view would
-/// have to wait for the slowest node to apply it (scenario a-crash-while-votes-change-costs-no-quorum).
+/// Tracks which set of votes decides a view's quorum (paper 4.2.4). A view is formed by a proposal, which each member
+/// accepts with a "promise". All members must count votes alike, so each proposal names its set of votes by a hash. A
+/// node that has applied a configuration with new votes still accepts proposals with the old votes, until a view with
+/// the new votes is installed. Otherwise, if a node crashed during the change, the next view would have to wait for the
+/// slowest node to apply it (scenario <c>a-crash-while-votes-change-costs-no-quorum</c>).
 /// </summary>
 /// <remarks>
 /// Two sets may be in use at once, because a change is allowed only if its old and new votes cannot give quorum to two
@@ -16,14 +17,14 @@ namespace Ocf.Nodes;
 /// votes too, and a view contains only nodes that are listed in its set of votes.
 /// <para>
 /// New votes pass through three stages: they are pending after <see cref="ApplyConfiguration"/>, promised after
-/// <see cref="RecordPromise"/>, and in force after <see cref="InstallPromised"/>. Proposals name votes by their hash.
+/// <see cref="RecordPromise"/>, and in force after <see cref="InstallPromised"/>.
 /// </para>
 /// </remarks>
 internal sealed class VotesInForce(ClusterConfiguration initialConfiguration)
 {
     private VoteSet _inForce = new(initialConfiguration, VoteChange.HashOf(initialConfiguration));
 
-    // Votes that this node has applied, and that no view here has yet; null if the latest votes are in force.
+    // Votes that this node has applied, but not yet installed with a view; null if the latest votes are in force.
     private VoteSet? _pending;
 
     // The votes of the last proposal that this node promised; null before the first promise of this incarnation.
@@ -33,7 +34,7 @@ internal sealed class VotesInForce(ClusterConfiguration initialConfiguration)
     // in force, so a starting node must still accept proposals with them. Cleared when the first view is installed.
     private VoteSet? _skipped;
 
-    // Whether the installed view uses two-node.
+    // Whether the installed view uses the option two-node, under which either node of a pair has quorum alone.
     private bool _isTwoNode = PairRules.HalfHasQuorum(initialConfiguration);
 
     /// <summary>
@@ -79,6 +80,7 @@ internal sealed class VotesInForce(ClusterConfiguration initialConfiguration)
         var settingsHash = SettingList.Of(next.Configuration).Hash;
         foreach (var peer in peers)
         {
+            // Said holds the last heartbeat of each node.
             var peerSettingsHash = connectivity?.Said[peer.Index].Configuration ?? 0;
             if (!SettingList.AgreeOnVital(peerSettingsHash, settingsHash)) return false;
         }
@@ -94,8 +96,8 @@ internal sealed class VotesInForce(ClusterConfiguration initialConfiguration)
     }
 
     /// <summary>
-    /// Returns the hash of the votes that this node proposes to these peers. These are the new votes if all peers have
-    /// applied them, or if the old ones lack a peer.
+    /// Returns the hash of the votes that this node proposes to these peers. It proposes the new votes if all peers
+    /// have applied them, or if some peer is not listed in the old votes.
     /// </summary>
     public ulong GetHashToPropose(NodeSet peers, Connectivity? connectivity)
     {

@@ -10,7 +10,7 @@ namespace Ocf.Nodes;
 /// <param name="Known">
 /// The newest view in which one of the members has caught up with the log; not older than the enrolment of the stores.
 /// </param>
-/// <param name="Keepers">The members that have caught up at least once on their present disks.</param>
+/// <param name="Keepers">The members that have caught up with the log at least once on their present disks.</param>
 internal sealed record VoteWanted(ViewId View, IReadOnlyList<ulong> Identities, ViewId Known, NodeSet Keepers) : Event
 {
     /// <summary>The electorates in force, which know where those stores are.</summary>

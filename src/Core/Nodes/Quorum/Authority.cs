@@ -4,10 +4,14 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Decides whether a partition may act for the cluster (paper 4.2.4 and 4.4.3). Quorum lets it fence, and manage the
-/// resources that no lost node may be running. To commit and to grant locks it must also hold the authority, which
-/// means that no rival partition can act. Both halves of a split two-node cluster (a pair) have quorum, so a half holds
-/// the authority only once its peer is known to be off. Any other view holds it whenever it has quorum.
+/// Decides whether a partition may act for the cluster (paper 4.2.4 and 4.4.3). There are two levels:
+/// <list type="number">
+/// <item>With <i>quorum</i>, it may fence, and manage the resources that no lost node may be running.</item>
+/// <item>With the <i>authority</i>, it may also commit and grant locks. It holds the authority if it has quorum and no
+/// other partition can act.</item>
+/// </list>
+/// The two differ only in a cluster with the <c>two-node</c> rule, called a pair. Both halves of a split pair have
+/// quorum, so a half holds the authority only once its peer is known off.
 /// </summary>
 /// <remarks>
 /// Each component that needs the answer has its own instance, and passes each event to <see cref="Handle"/> first. A
@@ -33,7 +37,10 @@ internal sealed class Authority(ClusterConfiguration configuration)
     /// <summary>The configuration whose votes are in force.</summary>
     public ClusterConfiguration VotesConfiguration => configuration;
 
-    /// <summary>The electorates with which the view began, if it has any.</summary>
+    /// <summary>
+    /// The quorum rules from the electorates with which the view began. Null if only the plain majority or
+    /// <c>two-node</c> applies.
+    /// </summary>
     public ViewQuorum? QuorumRules { get; private set; }
 
     /// <summary>Whether this node is leaving. A component that commits sets this on <see cref="LeaveBegun"/>.</summary>
@@ -47,8 +54,8 @@ internal sealed class Authority(ClusterConfiguration configuration)
     public bool IsContested => _lastDecision is { Quorate: true } && !IsHeld;
 
     /// <summary>
-    /// Whether the view's quorum rule guarantees that no disjoint view has quorum at the same time. Electorates and a
-    /// majority both do. Only <c>two-node</c> does not.
+    /// Whether no disjoint view can have quorum together with this one. That is so if the view has
+    /// <see cref="QuorumRules"/> or a majority of the votes, and not if it has quorum only by <c>two-node</c>.
     /// </summary>
     public bool ExcludesRivals =>
         _lastDecision is { View: var view } && (QuorumRules is not null || IsMajority(view.Nodes));
@@ -66,7 +73,7 @@ internal sealed class Authority(ClusterConfiguration configuration)
     public static bool WouldManage(NodeSet members, QuorumForecast forecast, ClusterConfiguration cluster) =>
         IgnoresQuorum(cluster) ? members.Overlaps(cluster.MemberNodes) : forecast.WouldHaveQuorum(cluster, members);
 
-    /// <summary>Whether a node that starts and reaches no other one acts at once.</summary>
+    /// <summary>Whether a node that starts and reaches no other node may manage resources at once.</summary>
     public static bool MayStartAlone(ClusterConfiguration cluster) =>
         PairRules.MayStartAlone(cluster) || IgnoresQuorum(cluster);
 

@@ -7,6 +7,11 @@ namespace Ocf.Nodes;
 /// Produces the status warnings of <see cref="NodeQuorum"/> for cases in which the stored electorates (the voters and
 /// quorum rules) decide differently from what the cluster file would suggest.
 /// </summary>
+/// <remarks>
+/// Several electorates can be in force at once, and a view has no quorum if it loses under one of them. The "target" is
+/// the electorate that the cluster file asks for. In a "handover", nodes that shut down cleanly pass the deciding vote
+/// to the nodes that stay; an electorate that results from a handover has a nonzero <c>HandedOverIn</c>.
+/// </remarks>
 internal static class ElectorateFindings
 {
     private const string StartOrRecoverRemedy =
@@ -70,7 +75,7 @@ internal static class ElectorateFindings
     /// <summary>Warns if the members have quorum now, but would lack it under the configured rules.</summary>
     private static IEnumerable<Finding> ExplainQuorum(ViewQuorum quorum)
     {
-        // The target is the electorate that the cluster file asks for. It is unreachable if the members lose under it.
+        // ReachableTarget is null if the members would lose under the target.
         var wouldLoseUnderTarget = quorum is { Target: not null, ReachableTarget: null };
         if (!wouldLoseUnderTarget) return [];
         var isOnlyHandoverInForce = quorum.InForce is [{ HandedOverIn: not 0 }];
@@ -86,14 +91,18 @@ internal static class ElectorateFindings
         if (denyingElectorate is null) return [];
         var rule = denyingElectorate.Decide(view.Nodes, cluster).Rule;
 
-        // In a handover, nodes that shut down pass the deciding vote to the nodes that stay. That explains the loss if
-        // the view is in a tie (CompareToHalf returns 0), or if the witness would decide every view.
+        // A handover explains the loss if the view has exactly half of the votes (CompareToHalf returns 0), or if the
+        // witness would decide every view.
         var isDueToHandover =
             denyingElectorate.HandedOverIn != 0
                 && (denyingElectorate.Witness == WitnessScope.All || denyingElectorate.CompareToHalf(view.Nodes) == 0);
         if (isDueToHandover)
-            return [VoteHandedOver.Of(FormatNames(
-                denyingElectorate.TieBreaker.IsEmpty ? denyingElectorate.Voters : denyingElectorate.TieBreaker))];
+        {
+            var decidingNodes =
+                denyingElectorate.TieBreaker.IsEmpty ? denyingElectorate.Voters : denyingElectorate.TieBreaker;
+            return [VoteHandedOver.Of(FormatNames(decidingNodes))];
+        }
+
         return rule switch
         {
             DecidingRule.AutoTieBreaker => [TieLost.Of(FormatNames(denyingElectorate.TieBreaker))],

@@ -8,9 +8,14 @@ namespace Ocf.Nodes;
 /// disks.
 /// </summary>
 /// <remarks>
-/// A rival is a node with an unrelated history of this cluster. <c>Started.Generation</c> is null unless the cluster
-/// has been recovered or restored. <c>FindingKind.Of</c> creates a finding, and fills in the placeholders of its text.
+/// A recovery or a restore begins a new generation of the cluster's history. A rival is a node whose history is
+/// unrelated to this node's. The text of each finding continues a sentence that begins with this node's name.
 /// </remarks>
+/// <param name="Started">
+/// What this node knew at its start. Its generation is null unless the cluster has been recovered or restored.
+/// </param>
+/// <param name="Cluster">The current configuration.</param>
+/// <param name="RivalStatus">The rivals that this node hears.</param>
 /// <param name="Decision">The last quorum decision; null before the first.</param>
 /// <param name="MustNotFoundCluster">True if all members have new disks, and must not found a cluster.</param>
 /// <param name="MayHaveLostWrites">
@@ -25,6 +30,7 @@ internal readonly record struct HistoryFindings(
         "save what only it may have with 'ocf cluster backup --local FILE', then stop it, move "
             + "its data directory away and start it again";
 
+    // Each kind has a code, a text and a remedy. Its Of and About methods create a finding, and fill in placeholders.
     internal static readonly FindingKind NodeRemoved = new(
         "node-removed", "has stood down, because it was removed from the cluster, or has left for that: {remedy}",
         "if the others run without it, run 'ocf cluster destroy' here; if they are lost, see 'ocf cluster recover'");
@@ -92,10 +98,12 @@ internal readonly record struct HistoryFindings(
     private IEnumerable<Finding> CollectForQuorateView(View view)
     {
         if (!RivalStatus.Serving.IsEmpty) yield return RivalServes.Of(FormatNames(RivalStatus.Serving));
+        // The newcomers are the members whose stores were empty or rolled back.
         if (MayHaveLostWrites) yield return ChangesLost.Of(FormatNames(view.Newcomers));
         if (Started.Generation is not { } generation) yield break;
 
-        // A recovery takes the votes from the lost nodes. One that has rejoined needs its vote back.
+        // The founders are the nodes that recovered the cluster. The recovery removed the votes of all other nodes, so
+        // a node that has rejoined since needs its vote back.
         foreach (var node in view.Nodes - generation.Founders)
             if (Cluster.Nodes[node.Index] is { Votes: 0, Name: var name })
                 yield return VoteMissing.About(name);
@@ -112,7 +120,8 @@ internal readonly record struct HistoryFindings(
                     + "each cluster file");
         if (!view.WentBack.IsEmpty) return RolledBack.Of(FormatNames(view.WentBack));
 
-        // After a recovery or a restore, quorum needs the view's required nodes, or all nodes if no member has data.
+        // After a recovery or a restore, quorum needs the view's required nodes. If every member is a newcomer (its
+        // store was empty or rolled back), quorum needs all nodes.
         var areAllNew = view.Newcomers == view.Nodes;
         var required = areAllNew ? Cluster.MemberNodes : view.Required;
         var awaited = required - view.Nodes;

@@ -108,7 +108,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
     /// <inheritdoc cref="Started.HasStoodDown"/>
     internal bool HasStoodDown => _started?.HasStoodDown == true;
 
-    /// <summary>The electorates as they are now; null where the majority or <c>two-node</c> alone applies.</summary>
+    /// <summary>The view's current electorates; null where the majority or <c>two-node</c> alone applies.</summary>
     internal ViewQuorum? QuorumRules { get; private set; }
 
     /// <summary>How the electorates judged the view when it was installed; null if it has none.</summary>
@@ -142,9 +142,10 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
     }
 
     /// <summary>
-    /// Whether all members are new and must not found a cluster. False for a view that has just founded one, which
-    /// still lists its members as new and may itself commit the property that forbids founding
-    /// (scenario founders-that-forbid-another-founding-keep-their-quorum).
+    /// Whether all members are "newcomers" (nodes with empty disks), and may not found a new cluster. This is false if
+    /// the view already has quorum. Such a view has just founded the cluster and still lists its members as newcomers,
+    /// and may itself commit the property that forbids founding (scenario
+    /// `founders-that-forbid-another-founding-keep-their-quorum`).
     /// </summary>
     private bool MustNotFoundCluster
     {
@@ -173,6 +174,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
             if (IsWaiting) return [WaitsForAll.Of()];
             if (View is not { } view) return [];
             var hasRequiredNodes = view.Nodes.Contains(view.Required);
+            // A view has required nodes only while the option two-node is being changed.
             if (!hasRequiredNodes) return [PairHasNotMet.Of()];
             if (IsQuorate || Ruling is { IsLost: false }) return [];
 
@@ -378,7 +380,8 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
         var hasEnoughVoters = Ruling is { } ruling
             ? !ruling.IsLost && !GetVoters(View).IsEmpty
             : _rule.IsQuorate(GetVoters(View));
-        var mayWin = hasEnoughVoters && View.Nodes.Contains(View.Required) && !HasStoodDown && !MustNotFoundCluster;
+        var hasRequiredNodes = View.Nodes.Contains(View.Required);
+        var mayWin = hasEnoughVoters && hasRequiredNodes && !HasStoodDown && !MustNotFoundCluster;
 
         // Quorums of unrelated histories need not overlap, so no side gains quorum while it sees a rival. A side that
         // already has quorum keeps it, but starts nothing.

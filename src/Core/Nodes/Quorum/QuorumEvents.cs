@@ -31,7 +31,9 @@ public sealed record NodesKnownOff(NodeSet Nodes, NodeSet Fenced) : Event
     /// <summary>The view for which the report holds. Null if it comes from a plug-in's fencing component.</summary>
     internal ViewId? View { get; init; }
 
-    /// <summary>The nodes in <see cref="Nodes"/> that have detached: see <see cref="Standings.Ended"/>.</summary>
+    /// <summary>
+    /// The nodes in <see cref="Nodes"/> that have detached, and whose daemon has ended. Their resources may still run.
+    /// </summary>
     internal NodeSet Ended { get; init; }
 }
 

@@ -4,8 +4,8 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Predicts whether some members would keep quorum without the others (paper 4.2.4). The default value uses the cluster
-/// file, and assumes that its witness works.
+/// Predicts whether some members would keep quorum without the others (paper 4.2.4). A forecast made with
+/// <c>default</c> judges by the cluster file alone, and assumes that the configured witness works.
 /// </summary>
 /// <param name="Rules">The electorates of the view; null if it has none.</param>
 /// <param name="MembersReachingWitness">
@@ -15,14 +15,16 @@ namespace Ocf.Nodes;
 internal readonly record struct QuorumForecast(ViewQuorum? Rules, NodeSet? MembersReachingWitness)
 {
     /// <summary>
-    /// Whether the present nodes would lose quorum through a configuration change. An added node has an empty disk, so
-    /// its vote counts only if no node is missing.
+    /// Whether the present nodes would lose quorum if the configuration changed from <paramref name="current"/> to
+    /// <paramref name="next"/>. Only the nodes of both configurations are counted. An added node has an empty disk, so
+    /// its vote counts only if no node is missing, and in that case quorum is safe anyway.
     /// </summary>
     public static bool WouldChangeCostQuorum(
         ClusterConfiguration current, ClusterConfiguration next, ViewQuorum? rules, NodeSet present)
     {
         var stayingNodes = current.MemberNodes & next.MemberNodes;
         var members = stayingNodes & present;
+        // InForce lists the view's electorates, oldest first.
         var newestElectorate = rules?.InForce[^1] ?? Electorate.CreateMajorityOnly(next);
         var isNoNodeMissing = members == stayingNodes;
         if (isNoNodeMissing) return false;
@@ -36,16 +38,18 @@ internal readonly record struct QuorumForecast(ViewQuorum? Rules, NodeSet? Membe
     /// <summary>Whether a view of just these nodes would have quorum, if necessary with the witness's vote.</summary>
     public bool WouldHaveQuorum(ClusterConfiguration cluster, NodeSet nodes)
     {
+        // With the two-node option, either node has quorum by itself.
         if (Rules is null && PairRules.HalfHasQuorum(cluster)) return nodes.Overlaps(cluster.MemberNodes);
 
         // Without electorates, judge by the cluster file. Any nonzero identity makes its witness count as enrolled.
+        const ulong anyWitnessIdentity = 1;
         var ruling = Rules?.PredictNextRuling(nodes)
-            ?? (Electorate.FromConfiguration(cluster, cluster.MemberNodes) with { Identity = 1 })
+            ?? (Electorate.FromConfiguration(cluster, cluster.MemberNodes) with { Identity = anyWitnessIdentity })
                 .Decide(nodes, cluster);
         if (ruling.Outcome == QuorumOutcome.Won) return true;
         if (ruling.IsLost) return false;
 
-        // The witness decides, so one of the nodes must reach it.
+        // The vote is neither won nor lost, so the witness decides. One of the nodes must therefore reach the witness.
         return MembersReachingWitness is not { } reachingWitness || reachingWitness.Overlaps(nodes);
     }
 

@@ -3,8 +3,9 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// What fencing has proved of the nodes outside one view (paper 4.4.3). Fencing computes it, and every other component
-/// reads it from a <see cref="AbsentNodeTracker"/>. A node in none of the sets may still be working.
+/// What fencing has proved about the nodes outside one view (paper 4.4.3). The fencing component computes these sets,
+/// and every other component reads them from an <see cref="AbsentNodeTracker"/>. A node in none of the sets may still
+/// be working.
 /// </summary>
 /// <param name="Off">The nodes that were fenced or have left cleanly, and have been in no view since.</param>
 /// <param name="Fenced">Those of <paramref name="Off"/> that did not leave by themselves.</param>
@@ -29,9 +30,12 @@ internal readonly record struct Standings(ViewId View, NodeSet Off, NodeSet Fenc
 }
 
 /// <summary>
-/// A component's copy of the <see cref="Standings"/> of its current view, and the one place that decides when they are
-/// stale. Each component has its own copy, so that an action that relies on a proof waits until that proof is written.
+/// Holds a component's copy of the <see cref="Standings"/> of its current view, and decides when they are stale.
 /// </summary>
+/// <remarks>
+/// Each component has its own copy, which it updates from the events that it receives. An action that relies on a node
+/// being off therefore waits until that proof has been written.
+/// </remarks>
 internal sealed class AbsentNodeTracker
 {
     private View? _view;

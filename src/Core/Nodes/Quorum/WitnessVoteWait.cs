@@ -4,9 +4,9 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Limits how long <see cref="QuorumDecided.IsPending"/> lasts (paper 4.2.4). The wait for the witness's vote begins
-/// when quorum ends, and further views do not extend it. Safety does not depend on the timeout, because the winner
-/// still fences this node.
+/// Tracks the wait of a partition that has just lost quorum, and would regain it with the witness's vote (paper 4.2.4).
+/// During the wait, <see cref="QuorumDecided.IsPending"/> is true. The wait has a timeout, which further views do not
+/// extend. Safety does not depend on that timeout: if another partition gets the vote, it still fences this node.
 /// </summary>
 internal sealed class WitnessVoteWait
 {
@@ -32,7 +32,7 @@ internal sealed class WitnessVoteWait
         return _startedInView is not null;
     }
 
-    /// <summary>Ends the wait if it has timed out, or if the vote for the current view was missed.</summary>
+    /// <summary>Ends the wait if it has timed out, or if the current view has failed to get the vote.</summary>
     public void Handle(Event @event, ViewId? currentView)
     {
         if (@event is VoteOverdue overdue && overdue.Since == _startedInView) _startedInView = null;

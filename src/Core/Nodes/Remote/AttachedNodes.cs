@@ -5,18 +5,22 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// The member's side of the protocol with remote nodes (paper 4.2.3). A view lists the remote nodes that its proposer
-/// is in contact with, and its coordinator attaches them. When one appears, disappears or loses messages, the
-/// coordinator requests a new view.
+/// The member's side of the protocol with remote nodes (paper 4.2.3). A remote node runs resources but is not a member.
+/// It takes part only while a view lists it, and that view's coordinator has "attached" it.
 /// </summary>
 /// <remarks>
-/// Each new view costs an agreement. In return every member has a remote node's incarnation on disk before that
-/// incarnation runs anything, so "known to be off" means the same for a remote node as for a member.
+/// <list type="number">
+/// <item>This component tells the membership component which remote nodes it can reach (<c>RemotesWanted</c>). A new
+/// view lists the remote nodes that its proposer can reach.</item>
+/// <item>Once that view has quorum, its coordinator sends <c>Attach</c> to the listed nodes.</item>
+/// <item>A remote node confirms by putting the view's id into the <c>Beacon</c> field of its heartbeats.</item>
+/// <item>A node that does not confirm within the consensus timeout is refused for a while, and so drops out of the next
+/// view.</item>
+/// <item>When a remote node appears, disappears or loses messages, the coordinator requests a new view.</item>
+/// </list>
 /// <para>
-/// The steps: this component names the remote nodes to membership (<c>RemotesWanted</c>). Once a view that lists them
-/// has quorum, its coordinator sends them <c>Attach</c>. A remote node confirms by putting the view's id in the beacon
-/// of its heartbeats (<c>Connectivity.Said</c> holds each node's last heartbeat). A node that does not confirm within
-/// the consensus timeout is refused for a while, and so drops out of the next view.
+/// Each new view costs a round of agreement. In return, every member has a remote node's incarnation on disk before that
+/// incarnation runs anything. So "known off" means the same for a remote node as for a member.
 /// </para>
 /// </remarks>
 internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configuration) : IComponent, IDescribed
@@ -27,13 +31,18 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     // By node index: how many views in a row a remote node has not accepted in time.
     private readonly int[] _missedDeadlines = new int[NodeSet.Capacity];
     private readonly RefusalTracker _refusals = new(configuration.AllNodes, configuration.Timing.Consensus);
+
+    // Decides which members must not coordinate the next view ("demotes" them), because they cannot reach a remote node.
     private readonly RemoteHandoverPolicy _handoverPolicy = new(configuration);
 
     // Keeps the two halves of a split two-node cluster from attaching the same remote node alternately.
     private readonly RivalAttachments _rivals = new(configuration);
 
-    // The last request raised for membership.
+    // The last request to the membership component: the remote nodes to list (Nodes), the view to replace (Outdated),
+    // and the members that should not coordinate the next view (Yielding).
     private RemotesWanted _lastRequest = new(NodeSet.Empty, ViewId.None);
+
+    // Which nodes are reachable, and each node's last heartbeat (Said); null until it is first reported.
     private Connectivity? _connectivity;
 
     // The current view, and whether it has quorum; null before the first view.
@@ -196,7 +205,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     {
         var nodes = (connectivity.Reachable & configuration.RemoteNodes) - _refusals.RefusedNodes - _dismissed;
 
-        // Add no remote node that some node of the view does not have in its configuration yet.
+        // Add a new remote node only once every node of the view has it in its configuration.
         if (_lastDecision?.View is { } currentView)
         {
             var unknownNodes = connectivity.FindUnknownTo(currentView.Nodes | currentView.Remotes, configuration);
@@ -206,7 +215,8 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
         if (coordinatedView is not null) nodes -= _rivals.FindAttachedToRival(nodes, connectivity, coordinatedView);
         foreach (var node in nodes)
         {
-            // LastLifeOf is the newest incarnation that the members know. Without a view the comparison is false.
+            // Leave out a node whose heartbeat is from an older incarnation than the view records (LastLifeOf). Before
+            // the first view the right side is null, so the comparison is false.
             var isOldIncarnation = connectivity.Said[node.Index].Incarnation < _lastDecision?.View.LastLifeOf(node);
             if (isOldIncarnation || IsPersistentlySlow(node, connectivity)) nodes -= node;
         }
@@ -218,7 +228,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     /// Returns the current view if it has no quorum, this node coordinates it, and one of its remote nodes is
     /// unreachable; otherwise null. Half of a two-node cluster lists remote nodes in its view even before it has
     /// quorum. A lost remote node must be dropped from such a view too, because a listed node never counts as off
-    /// (scenario a-pair-meets-after-an-interrupted-removal-of-a-remote-node).
+    /// (scenario <c>a-pair-meets-after-an-interrupted-removal-of-a-remote-node</c>).
     /// </summary>
     private View? FindViewWithLostRemote(Connectivity connectivity) =>
         _lastDecision is { Quorate: false, View: var view } && view.Coordinator == self
@@ -238,6 +248,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
             var heartbeat = connectivity.Said.ElementAtOrDefault(node.Index) ?? Heartbeat.None;
             var hasLostContact =
                 !connectivity.Reachable.Contains(node) || heartbeat.Incarnation != view.LastLifeOf(node);
+            // A remote node asks for a new view by adding the flag Spent to the view's id in its beacon.
             var asksForNewView = heartbeat.Beacon == (view.Id.Packed | ViewId.Spent);
             var hasConfirmed = heartbeat.Beacon == view.Id.Packed;
             var isOverdue = _attachDeadline is { } deadline && now >= deadline;

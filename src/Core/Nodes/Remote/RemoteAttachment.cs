@@ -6,14 +6,18 @@ namespace Ocf.Nodes;
 
 /// <summary>
 /// Replaces membership and quorum on a remote node (paper 4.2.3). The node accepts the newest view with quorum that
-/// lists its current incarnation, and obeys that view's coordinator. It makes no promises, and no member waits for its
+/// lists its current incarnation, and obeys that view's coordinator. It takes no part in agreeing on views, and has no
 /// vote. <see cref="AttachedNodes"/> is the members' side.
 /// </summary>
 /// <remarks>
-/// The node starts without quorum. It gains quorum when it accepts an <c>Attach</c>, and confirms that by putting the
-/// view's id in the beacon of its heartbeats. If it loses the coordinator, it starts the detach timer. Unless another
-/// <c>Attach</c> arrives first, it then gives up quorum and stops its resources. Safety does not depend on that timer,
-/// because the members fence the node.
+/// <list type="number">
+/// <item>The node starts without quorum.</item>
+/// <item>It gains quorum when it accepts a coordinator's <c>Attach</c> message. It confirms the view by putting the
+/// view's id in its beacon, a field that each of its heartbeats carries.</item>
+/// <item>If it loses the coordinator, it starts the detach timer.</item>
+/// <item>If that timer expires before another <c>Attach</c> arrives, the node gives up quorum and stops its resources.
+/// Safety does not depend on the timer, because the members fence the node.</item>
+/// </list>
 /// <para>
 /// This folder attaches remote nodes, which run resources without voting. <c>RemoteAttachment</c> runs on the remote
 /// node, and <c>AttachedNodes</c> on the members. <c>RemoteHandoverPolicy</c> looks for a coordinator that reaches them
@@ -143,7 +147,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
     {
         configuration = changed.Next;
 
-        // Below that protocol level, every configuration change needs a new view.
+        // Below the protocol level ChangesInView, every configuration change needs a new view.
         CheckCoordinator(forcesNewView: View?.Level < FeatureLevel.ChangesInView, effects);
     }
 
@@ -225,6 +229,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
         var reachesCoordinator = _connectivity is not null && _connectivity.Reachable.Contains(view.Coordinator);
         if (!_needsNewView && (forcesNewView || !reachesCoordinator)) PublishBeacon(needsNewView: true, effects);
 
+        // The coordinator's last heartbeat shows whether it has restarted, or has installed a newer view.
         var heartbeat = _connectivity?.Said.ElementAtOrDefault(view.Coordinator.Index) ?? Heartbeat.None;
         var hasCoordinatorMovedOn = heartbeat.Incarnation > view.IncarnationOf(view.Coordinator)
             || ViewId.FromPacked(heartbeat.Beacon).CompareTo(view.Id) > 0;
@@ -239,6 +244,8 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
     {
         Invariant.That(LastViewId != ViewId.None && (needsNewView || View?.Id == LastViewId));
         _needsNewView = needsNewView;
+
+        // Spent is the flag in a beacon that asks for a new view.
         var beacon = LastViewId.Packed | (needsNewView ? ViewId.Spent : 0);
         effects.Raise(new BeaconSet(beacon, _level, Refuses: NodeSet.Empty, IsMajority: false));
     }

@@ -50,6 +50,7 @@ internal sealed class RemoteHandoverPolicy(ClusterConfiguration configuration)
         {
             // Begin the wait of one token, unless the last handover was too recent.
             if (now < _nextHandoverAt) return NodeSet.Empty;
+            // This timer causes another call when the wait is over.
             effects.After(configuration.Timing.Token, LookDue.Instance);
             _betterMemberSince = now;
         }
@@ -57,7 +58,7 @@ internal sealed class RemoteHandoverPolicy(ClusterConfiguration configuration)
         if (now - _betterMemberSince.Value < configuration.Timing.Token) return NodeSet.Empty;
         _nextHandoverAt = now + new TimeSpan(TokensBetweenHandovers * configuration.Timing.Token.Ticks);
 
-        // If this node were among the better members, it would lead again.
+        // The better members must not include this node, or it would coordinate the next view again.
         Invariant.That(
             coordinatedView.Nodes.Contains(betterCoordinators) && !betterCoordinators.Contains(connectivity.Self));
         return coordinatedView.Nodes - betterCoordinators;
@@ -78,12 +79,17 @@ internal sealed class RemoteHandoverPolicy(ClusterConfiguration configuration)
         var quorum = ViewQuorum.ForView(coordinatedView, configuration); // Null if the plain majority applies.
         foreach (var remote in configuration.RemoteNodes)
         {
-            // Find the members that the remote node hears, according to its last heartbeat. If this node does not get
-            // those heartbeats, assume that it hears all members. Then keep the members that hear it in return.
-            var membersInContact = connectivity.Hears.Contains(remote)
+            // Find the members that the remote node hears, according to its last heartbeat (Said holds the last
+            // heartbeat of each node). If this node does not hear the remote node, assume that it hears all members.
+            var heardByRemote = connectivity.Hears.Contains(remote)
                 ? members & connectivity.Said[remote.Index].Hears
                 : members;
-            membersInContact = membersInContact.Where(member => connectivity.Said[member.Index].Hears.Contains(remote));
+
+            // Contact also requires that the member hears the remote node.
+            var membersInContact =
+                heardByRemote.Where(member => connectivity.Said[member.Index].Hears.Contains(remote));
+
+            // The remote node is healthy if the members in contact with it would have quorum.
             var isHealthy = votes.IsMajority(membersInContact) || quorum?.Decide(membersInContact) is { IsLost: false };
             if (isHealthy) candidates &= membersInContact;
         }

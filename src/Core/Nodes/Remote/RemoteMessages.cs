@@ -3,11 +3,12 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Sent by the coordinator of a view with quorum to the view's remote nodes, to make them work for it.
+/// Attaches remote nodes to a view, so that they work for it. The coordinator of a view with quorum sends this message
+/// to the view's remote nodes.
 /// </summary>
 /// <remarks>
-/// Sent as a datagram, like <see cref="Install"/>. In a stream it would wait behind a message that is too large for the
-/// link (scenario a-coordinator-that-loses-large-packets-keeps-its-remote-node).
+/// Sent as a datagram, like <see cref="Install"/>. In an ordered stream it could be stuck behind a message that is too
+/// large for the link (scenario <c>a-coordinator-that-loses-large-packets-keeps-its-remote-node</c>).
 /// </remarks>
 [Wire(29, 0), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -22,11 +23,14 @@ public sealed partial record Attach(View View) : Message
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AttachDue(ViewId View) : Alarm;
 
-/// <summary>The newest protocol level of a view to which this remote node was attached.</summary>
+/// <summary>Stores the newest protocol level of a view to which this remote node was attached.</summary>
 [Wire(29, 32), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record AttachedRecord([Max(int.MaxValue)] int Level) : Record, ILevelRecord;
 
-/// <summary>A remote node has waited too long for a view to follow the given one, and gives up quorum.</summary>
+/// <summary>
+/// The timer that a remote node starts when it loses the coordinator of the given view. If the node is not attached to
+/// a new view by then, it gives up quorum.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record DetachedTooLong(ViewId View) : Alarm;

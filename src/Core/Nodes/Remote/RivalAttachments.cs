@@ -5,10 +5,15 @@ namespace Ocf.Nodes;
 
 /// <summary>
 /// Decides, for <see cref="AttachedNodes"/>, which half of a split two-node cluster a remote node works for (paper
-/// 4.2.3). A remote node accepts the newest view, so two competing halves would attach it alternately, and the winner
-/// would fence it for a view that it has not accepted. It therefore stays where it is until one half has the
-/// <see cref="Authority"/> (scenario a-remote-node-stays-with-one-half-until-the-other-is-fenced).
+/// 4.2.3). A half attaches a remote node by including the node in its view.
 /// </summary>
+/// <remarks>
+/// If n1 and n2 lose each other, both have quorum, and both may still reach a remote node r1. A remote node always
+/// accepts the newest view, so n1 and n2 would take r1 from each other in turns. The half that wins would then fence r1
+/// for not having accepted its view. To prevent this, each half leaves r1 with the other half until one of them has the
+/// <see cref="Authority"/>, which it gains by fencing its peer. See the scenario
+/// <c>a-remote-node-stays-with-one-half-until-the-other-is-fenced</c>.
+/// </remarks>
 internal sealed class RivalAttachments(ClusterConfiguration configuration)
 {
     private readonly Authority _authority = new(configuration);
@@ -37,8 +42,8 @@ internal sealed class RivalAttachments(ClusterConfiguration configuration)
     }
 
     /// <summary>
-    /// Whether a remote node has accepted a later view of the other half, so that it is not at fault for missing this
-    /// one.
+    /// Whether a remote node has accepted a view of the other half that is newer than this half's view. Such a node is
+    /// not to blame for not accepting this half's view. Always false if the quorum rule allows no rival half.
     /// </summary>
     public bool HasNewerRivalView(Heartbeat heartbeat, View view) =>
         !_authority.ExcludesRivals && IsInRivalView(heartbeat, view)

@@ -4,7 +4,8 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Subscribes to this node's assessment of its routers. Answered at once, and again with each change.
+/// Subscribes to this node's assessment of its routers, which are the configured addresses that it pings to test its
+/// connectivity. The request is answered at once, and again with each change.
 /// </summary>
 [Wire(36, 0), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]

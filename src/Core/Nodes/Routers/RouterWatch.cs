@@ -29,6 +29,7 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
     {
         RunsOnRemoteNodes = true,
         Create = node => new RouterWatch(node.Configuration),
+        // The requests and answers, the events that it receives, and the events that it raises.
         Messages = [WatchRouters.Wire, RoutersTold.Wire],
         Hears = [typeof(Reconfigured), typeof(CallEnded)],
         Raises = [typeof(RoutersCounted)],

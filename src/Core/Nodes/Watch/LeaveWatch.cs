@@ -5,9 +5,10 @@ using Watcher = (Ocf.Kernel.NodeId Node, Ocf.Kernel.ClientCall Call);
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Consults clients before this node carries out a command to leave (paper 4.2.3): it first asks whether it may leave,
-/// and then asks them to finish their work. A client that dies or does not reply in time counts as agreeing. Without
-/// clients there is no delay. All clients of another member count as one watcher (<see cref="PeerLeaveRelay"/>).
+/// Consults clients before this node carries out a command to leave (paper 4.2.3). The node first asks the clients
+/// whether it may leave, and then asks them to finish their work. A client that dies or does not reply in time counts
+/// as agreeing. Without clients there is no delay. A "watcher" is one local client that wants to be consulted, or all
+/// such clients of another member together (<see cref="PeerLeaveRelay"/>).
 /// </summary>
 /// <remarks>
 /// The values of <c>LeaveStep</c>, in their order:
@@ -19,8 +20,8 @@ namespace Ocf.Nodes;
 /// <c>LeaveDecided</c> is raised.</item>
 /// <item><c>Completed</c>: the node departs.</item>
 /// </list>
-/// The step timeouts are fractions of the command's timeout: a tenth for the question and a half for the work. So a
-/// hanging client leaves half of the time for the resources to move, before a stop is abandoned and the node is fenced.
+/// <c>Validate</c> may use a tenth of the command's timeout, and <c>Start</c> a half. The rest remains for moving the
+/// resources even if a client hangs. That matters because a node that does not stop in time is fenced.
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, IFindingSource
@@ -37,7 +38,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     internal static readonly FindingKind AwaitsClientFinding = new(
         "leave-awaits-client", "waits for {client} before it leaves", "wait for it, or end that client");
 
-    // Caps each step, because a service manager allows half an hour for a stop, which a database may need.
+    // Caps each step. A service manager may allow half an hour for a stop, but that time is meant for a database.
     private static readonly TimeSpan MaxStepTimeout = TimeSpan.FromMinutes(2);
 
     public static ComponentKind Kind { get; } = new("leave-watch", "local", Family: 35)

@@ -4,10 +4,13 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Notifies local clients of each change in a peer's assessment (paper 4.2.1), and shows unhealthy peers in the status.
-/// This is separate from the liveness component, which receives an event only once the writes that caused it are on
-/// disk. If that component tracked the clients, their ended calls would pile up while the disk is slow.
+/// Notifies local clients whenever this node's assessment of a peer changes, and shows unhealthy peers in the status
+/// (paper 4.2.1). An assessment (<see cref="PeerEvidence"/>) is the liveness component's verdict on a peer's health.
 /// </summary>
+/// <remarks>
+/// The liveness component does not track the clients itself, because it receives an event only after the preceding
+/// writes are on disk. While the disk is slow, the notifications of ended client calls would pile up there.
+/// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LivenessWatch(ComponentContext node) : IComponent, IDescribed, IReported
 {
@@ -61,6 +64,7 @@ public sealed class LivenessWatch(ComponentContext node) : IComponent, IDescribe
     private void OnPeerJudged(PeerJudged judged, Effects effects)
     {
         Invariant.That(judged.Peer != node.Self);
+        // Grow the array if the peer's index lies beyond its end.
         NodeSet.Of(judged.Peer).MakeRoomIn(ref _evidenceByNode);
         _evidenceByNode[judged.Peer.Index] = judged.Evidence;
         if (_watchers.Count == 0) return;

@@ -26,7 +26,9 @@ internal sealed class PeerLeaveRelay(ComponentContext node, View? view)
     // The number of the last step sent to the local clients. The steps of all peers share this sequence.
     private ulong _lastStepNumber;
 
-    /// <summary>The other members; none if the view's protocol level does not support leave watches.</summary>
+    /// <summary>
+    /// The other members; none if this node is not in the view, or the view's protocol level lacks leave watches.
+    /// </summary>
     private NodeSet Peers => view is { Level: >= FeatureLevel.LeaveWatches } && view.Contains(node.Self)
         ? view.Nodes - node.Self
         : NodeSet.Empty;
@@ -50,6 +52,7 @@ internal sealed class PeerLeaveRelay(ComponentContext node, View? view)
         if (!_clients.Remove(call)) return;
         if (_clients.Count == 0)
         {
+            // No step is left for the loop below. The peers learn that no client watches here any more.
             _openSteps.Clear();
             ReportToPeers(Peers, effects);
         }
@@ -113,8 +116,8 @@ internal sealed class PeerLeaveRelay(ComponentContext node, View? view)
     }
 
     /// <summary>
-    /// Records that a client has finished a step. Only the last few replies are reported to the peer, because many
-    /// clients would flood the link.
+    /// Records that a client has finished a step. Only the last few replies are reported to the peer, because a report
+    /// for each of many clients would flood the link.
     /// </summary>
     private void MarkFinished(NodeId peer, OpenStep step, ClientCall watchCall, Effects effects)
     {
@@ -143,7 +146,8 @@ internal sealed class PeerLeaveRelay(ComponentContext node, View? view)
             var baseReport = new LeaveWatched(
                 view.Id, IsWatched: _clients.Count > 0, Program: _clients.Values.FirstOrDefault(""));
 
-            // Program is a client's name, and Finished is the peer's number of the step that is answered.
+            // In the report, Program names a client that vetoes or has yet to reply. Finished is the peer's number for
+            // the step, and is set only once a client has vetoed or all clients have replied.
             var report = _openSteps.GetValueOrDefault(peer) switch
             {
                 null => baseReport,

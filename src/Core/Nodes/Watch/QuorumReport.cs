@@ -15,7 +15,10 @@ internal sealed partial record GetQuorum : HostedRequest;
 /// </param>
 /// <param name="Nodes">The configured nodes, other than remote nodes.</param>
 /// <param name="Witness">Absent without an arbiter or a quorum disk.</param>
-/// <param name="Warnings">Sentences about this node, without their subject. At least one if it has no quorum.</param>
+/// <param name="Warnings">
+/// Warnings about this node, each a sentence without the node's name at its start. There is at least one if the node
+/// has no quorum.
+/// </param>
 [Wire(43, 1), Since(3)]
 internal sealed partial record QuorumReport(
     [Max(MemberTold.MaxName)] string Node,
@@ -39,6 +42,7 @@ internal sealed partial record QuorumReport(
 
 /// <summary>One node's role in quorum.</summary>
 /// <param name="Votes">The node's votes that count now; zero if last-man-standing has dropped it.</param>
+/// <param name="Loss">What the loss of this node would mean for the quorum of the others.</param>
 [Wire, Since(3)]
 internal sealed partial record VoterReport(
     [Max(MemberTold.MaxName)] string Name, [Max(int.MaxValue)] int Votes, bool IsMember, bool IsTieBreaker,

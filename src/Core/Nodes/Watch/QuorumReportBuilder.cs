@@ -5,6 +5,11 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>Explains the last decision on quorum, and forecasts the next one by the same rules (paper 4.2.4).</summary>
+/// <remarks>
+/// The report shows operators who votes, which rule has decided, and what the loss of each node or zone would do. The
+/// built-in quorum component decides either by a plain majority, in which case its <c>QuorumRules</c> are null, or by
+/// electorates. Normally one electorate is in force, but several are while the voters or rules change.
+/// </remarks>
 /// <param name="stack">The components of this node.</param>
 /// <param name="decided">The last decision on quorum; null before the first view.</param>
 internal sealed class QuorumReportBuilder(Stack stack, QuorumDecided? decided)
@@ -18,8 +23,9 @@ internal sealed class QuorumReportBuilder(Stack stack, QuorumDecided? decided)
     private bool IsQuorate => decided?.Quorate == true;
 
     /// <summary>
-    /// Whether the quorum rules are still changing. That is so if the members' configurations differ, or if the
-    /// electorate that they ask for (the target) can be established and is not yet the only one in force.
+    /// Whether the quorum rules are still changing. The target is the electorate that the members' configurations ask
+    /// for, and is null if those configurations differ. Otherwise the rules are changing if the target can be
+    /// established (<c>ReachableTarget</c>), but some other electorate is still in force.
     /// </summary>
     private bool IsChanging
     {
@@ -33,8 +39,8 @@ internal sealed class QuorumReportBuilder(Stack stack, QuorumDecided? decided)
     }
 
     /// <summary>
-    /// The electorate used in the explanation. Several are in force during a change, and the one that is worst for the
-    /// members explains most. Outcomes are ordered from worst to best. A view without electorates uses the majority.
+    /// The electorate used in the explanation. If several are in force, this is the one with the worst outcome for the
+    /// members, which is the lowest value of the outcome. Without electorates, it is one for a plain majority.
     /// </summary>
     private Electorate DecidingElectorate => field ??=
         _builtInQuorum?.QuorumRules?.InForce.MinBy(electorate => electorate.Decide(_members, _cluster).Outcome)
@@ -45,7 +51,8 @@ internal sealed class QuorumReportBuilder(Stack stack, QuorumDecided? decided)
     {
         null => stack.Kinds.First(kind => kind.Role == NodeQuorum.Majority.Role).Name, // The plug-in's own name.
         { IsWaiting: true } => "wait-for-all",
-        { QuorumRules: null } => PairRules.HalfHasQuorum(_cluster) && _members.Count == 1 ? "two-node" : "majority",
+        { QuorumRules: null } when PairRules.HalfHasQuorum(_cluster) && _members.Count == 1 => "two-node",
+        { QuorumRules: null } => "majority",
         _ => ElectorateRuleName,
     };
 
@@ -60,6 +67,7 @@ internal sealed class QuorumReportBuilder(Stack stack, QuorumDecided? decided)
         _ => "majority",
     };
 
+    /// <summary>Whether last-man-standing has reduced the voters to fewer than the configured ones.</summary>
     private bool HaveVotersShrunk =>
         DecidingElectorate.Shrinks && DecidingElectorate.Voters != Electorate.CreateMajorityOnly(_cluster).Voters;
 
@@ -70,10 +78,12 @@ internal sealed class QuorumReportBuilder(Stack stack, QuorumDecided? decided)
         var voters = _cluster.MemberNodes.Select(node => BuildVoterReport(node, witness));
         return new QuorumReport(
             _cluster.NameOf(stack.Context.Self), IsQuorate, IsChanging, DecidingRuleName, voters,
-            [.. ZoneTree.GetZonePaths(_cluster.Nodes).Select(zone => new ZoneReport(
-                zone, zones.IsQuorate(zone, _members, IsQuorate), PredictLossEffect(zones.NodesIn(zone), witness)))],
+            [.. ZoneTree.GetZonePaths(_cluster.Nodes).Select(BuildZoneReport)],
             witness,
             [.. CollectWarnings().Take(QuorumReport.MaxWarnings).Select(Truncate)]);
+
+        ZoneReport BuildZoneReport(string zone) => new(
+            zone, zones.IsQuorate(zone, _members, IsQuorate), PredictLossEffect(zones.NodesIn(zone), witness));
     }
 
     private VoterReport BuildVoterReport(NodeId node, WitnessReport? witness) => new(

@@ -3,19 +3,20 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// An arbiter's state for one generation of one cluster. It has its own ledger and its own identity, which the cluster
-/// enrols, so the claims of another history cannot block its votes.
+/// An arbiter's state for one history, which is one generation of one cluster. The arbiter grants its vote separately
+/// for each history, so the nodes of one history cannot block the vote for another.
 /// </summary>
 /// <remarks>
 /// Nodes poll the arbiter with a report of their partition, which may include a claim: a request for the vote. The
-/// ledger lists the votes granted so far. The record's <c>Standing</c> is <c>New</c> until a node reports quorum, and
-/// then <c>Served</c>. It becomes <c>Superseded</c> when the cluster is recovered into another generation, and such a
-/// history gets no vote.
-/// <para>
-/// The record has two identities. <c>Identity</c> names this history's store at the arbiter. <c>Owner</c> is the
-/// cluster's own identity, or zero if it had none yet. A cluster is original if it has had its identity since it was
-/// founded.
-/// </para>
+/// history's persistent <see cref="Record"/> has these fields:
+/// <list type="bullet">
+/// <item><c>Ledger</c>: the generation, and the votes granted so far.</item>
+/// <item><c>Standing</c>: <c>New</c> until a node reports quorum, and then <c>Served</c>. It becomes <c>Superseded</c>
+/// when the cluster is recovered into another generation. A superseded history gets no vote.</item>
+/// <item><c>Identity</c>: the arbiter's own id for this history, which the cluster enrols.</item>
+/// <item><c>Owner</c>: the cluster's id, or zero if the cluster has none yet.</item>
+/// <item><c>IsOriginal</c>: whether the cluster has had its id since it was founded.</item>
+/// </list>
 /// </remarks>
 internal sealed class ArbiterHistory(Instant createdAt, ArbiterVotesRecord stored)
 {
@@ -49,16 +50,19 @@ internal sealed class ArbiterHistory(Instant createdAt, ArbiterVotesRecord store
         var updatedRecord = Record;
         LastPollAt = now;
 
-        // The rival is the id of a younger process that polls as the same node and may be a clone, or zero.
+        // A clone is a second process that polls as the same node. The detector returns the id of a younger process
+        // that may be one, or zero.
         var (refusal, rival) = _cloneDetector.OnPoll(now, node, poll);
         if (refusal is { } outcome) return new VoteVerdict(report.View, updatedRecord.Identity, outcome);
 
-        // A history that has no cluster identity yet adopts the identity in the report.
+        // A history that does not know the cluster's id yet adopts the id in the report.
         if (updatedRecord.Owner == 0 && Matches(report)) updatedRecord = updatedRecord with { Owner = report.Cluster };
 
         // A report of quorum puts a new history in service, and may revive a superseded one.
         if (report.State == PartitionState.Quorate && (!IsSuperseded || IsRevivedBy(poll)))
             updatedRecord = updatedRecord with { Standing = VoteStanding.Served, Founders = NodeSet.Empty };
+
+        // Decide on the vote, and persist any change.
         _contest.OnReport(now, node, report, poll.Terms);
         var verdict = updatedRecord.Standing == VoteStanding.Superseded
             ? new VoteVerdict(report.View, updatedRecord.Identity, VoteOutcome.OlderGeneration)
@@ -74,9 +78,9 @@ internal sealed class ArbiterHistory(Instant createdAt, ArbiterVotesRecord store
     }
 
     /// <summary>
-    /// Called when another history reports its first quorum. If that is a recovery of this cluster, this history is
-    /// superseded, so that the nodes declared lost get no vote whatever the two generation numbers are. A restore or a
-    /// new cluster changes nothing.
+    /// Called when another history reports its first quorum. If the other history is a recovery of this cluster, this
+    /// history is superseded. The nodes that the recovery declared lost then get no vote, whichever generation number
+    /// is higher. A restore or a new cluster changes nothing.
     /// </summary>
     public void OnOtherHistoryFounded(PartitionReport otherReport, Effects effects)
     {
@@ -95,14 +99,14 @@ internal sealed class ArbiterHistory(Instant createdAt, ArbiterVotesRecord store
     {
         var generation = Record.Ledger.Generation;
 
-        // Release 0.2.0 sends no provenance, which would tell a recovery from a restore and name the recovered
-        // generation. So any later generation counts as a recovery, if this history has no identity either.
+        // The provenance says whether a history comes from a recovery, and from which generation. Release 0.2.0 sends
+        // none. Any later generation then counts as a recovery, but only if this history has no cluster id.
         var hasClusterIdentity = Record.Owner != 0;
         if (otherReport.Provenance is not { } provenance)
             return !hasClusterIdentity && generation < otherReport.Generation;
 
-        // Without an identity to compare, the other history must name this very generation as its parent. It must not
-        // be original, because an original cluster has always had an identity, and so cannot descend from this history.
+        // Without a cluster id to compare, the other history must name this very generation as its parent. It must not
+        // be original, because an original cluster has always had an id, and so cannot descend from this history.
         if (!hasClusterIdentity) return generation == provenance.Parent && !provenance.IsOriginal;
         var isRecovered = provenance.Parent is not null;
         return Record.Owner == otherReport.Cluster && isRecovered;
@@ -112,10 +116,13 @@ internal sealed class ArbiterHistory(Instant createdAt, ArbiterVotesRecord store
     /// Whether a report of quorum revives this superseded history.
     /// </summary>
     /// <remarks>
-    /// The polling node must already have been told that its history is superseded (<c>WasSuperseded</c>). That shows
-    /// that the report is not a delayed one from before the recovery, and that its quorum does not rest on the arbiter.
-    /// If the founders of the recovery are known, the reported view must also contain one of them. A node cannot be in
-    /// both generations, so that shows that the recovery was made on a clone of the node.
+    /// Two conditions must hold:
+    /// <list type="number">
+    /// <item>The polling node already knows that its history is superseded (<c>WasSuperseded</c>). So the report is not
+    /// a delayed one from before the recovery, and its quorum does not rest on the arbiter's vote.</item>
+    /// <item>If the nodes that made the recovery (<c>Founders</c>) are known, the reported view contains one of them.
+    /// A node cannot be in both generations, so the recovery must have been made on a clone of that node.</item>
+    /// </list>
     /// </remarks>
     private bool IsRevivedBy(VotePoll poll) =>
         poll.WasSuperseded && (Record.Founders.IsEmpty || poll.Report.Members.Overlaps(Record.Founders));

@@ -4,7 +4,14 @@ using Ocf.Kernel;
 
 namespace Ocf.Nodes;
 
-/// <summary>Polls an arbiter. Polls overlap, so that a long round trip does not make this node look dead.</summary>
+/// <summary>
+/// This node's link to an arbiter, which it polls for a vote. Polls overlap, so that a long round trip does not make
+/// this node look dead.
+/// </summary>
+/// <remarks>
+/// The arbiter also detects two kinds of duplicates. A clone (<c>Copy</c> in the protocol) is a second machine that
+/// runs as the same node. A namesake is another cluster with the same name, such as a restored backup.
+/// </remarks>
 internal sealed class ArbiterLink(ArbiterAddress arbiter, Func<long> nextCallId) : IWitnessLink
 {
     private static readonly FindingKind Unreachable = new(
@@ -31,12 +38,16 @@ internal sealed class ArbiterLink(ArbiterAddress arbiter, Func<long> nextCallId)
 
     // The arbiter's latest verdict; null before the first, and after a failed call.
     private VoteVerdict? _lastVerdict;
+
+    // Why the last call failed; empty if it did not.
     private string _fault = "";
 
     public string Name => $"the arbiter {arbiter.Host}";
 
+    /// <summary>The arbiter's random identity; zero while there is no verdict.</summary>
     public ulong Identity => _lastVerdict?.Identity ?? 0;
 
+    /// <summary>Whether the arbiter answers, and has room to serve this cluster.</summary>
     public bool IsReached => _lastVerdict is { Outcome: not VoteOutcome.Full };
 
     public bool IsDegraded => false;
@@ -57,7 +68,8 @@ internal sealed class ArbiterLink(ArbiterAddress arbiter, Func<long> nextCallId)
     public void Poll(Instant now, VotePoll poll, Effects effects)
     {
         // An arbiter of release 0.2.0 shuts the original cluster out as soon as a restored one reports quorum. So a
-        // restored cluster (a later generation without a parent) hides its quorum from an arbiter that may be that old.
+        // restored cluster hides its quorum from an arbiter that may be that old, which is one that has not answered
+        // or does not report namesakes. A cluster is restored if its generation is not the first, yet has no parent.
         var mayBeOldArbiter = _lastVerdict is null or { Namesakes: Namesakes.Unknown };
         var isRestoredAndQuorate =
             poll.Report is { State: PartitionState.Quorate, Generation: not 0, Provenance.Parent: null };

@@ -46,12 +46,13 @@ internal sealed class CloneDetector
     public (VoteOutcome? Refusal, ulong Rival) OnPoll(Instant now, NodeId node, VotePoll poll)
     {
         // A node of release 0.2.0 sends no process id, so its clones cannot be detected.
-        if (poll.Report.Provenance is not { Process: not 0 and var id }) return (null, 0);
+        if (poll.Report.Provenance is not { Process: not 0 and var id }) return (Refusal: null, Rival: 0);
         var sender = _processes.Find(process => process.Node == node && process.Id == id)
             ?? AddProcess(new Process(node, id, now - TimeSpan.FromMilliseconds(poll.AgeMs)));
         sender.Report = poll.Report;
         sender.LastPollAt = now;
         sender.ExpiresAt = now + TimeSpan.FromMilliseconds(poll.Terms.LeaseMs);
+        // Refuse a known clone, unless its mark has ended.
         if (sender.IsClone && IsStillClone(now, sender, poll.Terms)) return (VoteOutcome.Copy, 0);
         sender.IsClone = false;
 
@@ -62,8 +63,9 @@ internal sealed class CloneDetector
         if (others.Exists(process => process.StartedAt < sender.StartedAt && now < process.ExpiresAt))
             return (poll.Report.Claim is null ? VoteOutcome.Noted : VoteOutcome.Deferred, 0);
 
-        // Only younger processes can be clones of the sender. If the poll repeats the id of one, which the sender has
-        // learnt from an earlier answer, the two have run at the same time, and the younger one is a clone.
+        // From here on, keep only the younger processes, because only they can be clones of the sender. poll.Rival
+        // repeats the id that an earlier answer gave the sender. If that id belongs to a younger process, the two have
+        // run at the same time, so the younger process is a clone.
         others.RemoveAll(process => process.StartedAt < sender.StartedAt);
         if (others.Find(process => process.Id == poll.Rival) is { } provenClone) provenClone.IsClone = true;
         var latestRival = others.Where(process => !process.IsClone).MaxBy(process => process.LastPollAt);
@@ -72,9 +74,12 @@ internal sealed class CloneDetector
 
     /// <summary>
     /// Whether a process that was marked as a clone still counts as one. An original is any process without that mark.
-    /// The mark ends once all originals have been silent for <see cref="SuccessionDelay"/>. It also ends if the
-    /// sender's own original has fallen silent, and the original of another node reports a quorate view with the
-    /// sender. The real cluster has then accepted the sender, so the mark was a mistake.
+    /// The mark ends in two cases:
+    /// <list type="bullet">
+    /// <item>All originals have been silent for <see cref="SuccessionDelay"/>.</item>
+    /// <item>The sender's own original has fallen silent, and another node's original reports a quorate view with the
+    /// sender. The real cluster has then accepted the sender, so the mark was a mistake.</item>
+    /// </list>
     /// </summary>
     private bool IsStillClone(Instant now, Process sender, VoteTerms terms)
     {

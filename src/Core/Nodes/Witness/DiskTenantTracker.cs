@@ -19,15 +19,23 @@ internal enum Tenant
 }
 
 /// <summary>
-/// Decides from the sectors of one quorum disk whether this node may write to it. A restored backup, a clone and a
-/// reinstalled cluster have the same node numbers, and would overwrite the votes. The cluster that uses a disk is its
-/// tenant. A cluster with quorum erases a disk whose foreign tenant has fallen silent. That is as safe as any loss of
-/// the disk, because the previous tenant must enrol it again.
+/// Decides from the sectors of one quorum disk whether this node may write to it. A restored backup, a cloned machine
+/// and a reinstalled cluster all have the same node numbers as the original, so they would overwrite its votes.
 /// </summary>
 /// <remarks>
-/// Each node owns one sector, and rewrites it with its report at every poll. The poll's <c>Terms</c> give two
-/// durations: the lease is the silence after which a writer counts as gone, and the timeout is the longest wait for a
-/// vote. A claim is a request for the vote. A report's <c>Provenance</c> identifies its cluster and its process.
+/// Each node owns one sector, and rewrites it with its report at every poll. A report holds the node's view and quorum
+/// state, its claim (a request for the disk's vote), and its <c>Provenance</c>, which identifies its cluster and
+/// process. After each read, this class asks two questions:
+/// <list type="number">
+/// <item>
+/// Has another cluster or generation, a "foreign tenant", written the disk? Once that tenant has fallen silent, a
+/// cluster with quorum erases the disk. That is as safe as any loss of the disk, because the tenant must enrol it
+/// again.
+/// </item>
+/// <item>If not, has another process written this node's sector? If it keeps doing so, this process is a clone.</item>
+/// </list>
+/// The poll's <c>Terms</c> give two durations. The lease is the silence after which a writer counts as gone, and the
+/// timeout is the longest wait for a vote.
 /// </remarks>
 internal sealed class DiskTenantTracker(NodeId self)
 {
@@ -97,12 +105,14 @@ internal sealed class DiskTenantTracker(NodeId self)
 
         bool IsForeign(QuorumSector sector)
         {
+            // The ledger is the sector's record of the votes that the disk has granted.
             var hasLedgerOfLaterGeneration = sector.Register.Ledger.Generation > ownReport.Generation;
             if (hasLedgerOfLaterGeneration) return true;
             return !IsFromOwnHistory(sector) && !IsLeftByOldRecovery(sector);
         }
 
-        // A recovery by release 0.2.0, which has no cluster identities, leaves the sectors of the lost nodes behind.
+        // Release 0.2.0 has no cluster identities, so its reports name the cluster zero. A recovery by that release
+        // leaves the sectors of the lost nodes behind, and they must not count as foreign.
         bool IsLeftByOldRecovery(QuorumSector sector) =>
             hasSectorOfOwnHistory && sector.Report.Cluster == 0 && sector.Report.Generation < ownReport.Generation;
 
@@ -114,6 +124,7 @@ internal sealed class DiskTenantTracker(NodeId self)
             var isIdentityAwaited =
                 ownReport.Provenance is { IsAwaited: true } || sector.Report.Provenance is { IsAwaited: true };
             if (isIdentityAwaited) return sector.Report.Generation == ownReport.Generation;
+            // IsOriginal is unrelated to clones here. It says that the cluster has had its identity since its founding.
             return sector.Report.BelongsToHistory(
                 ownReport.Generation, ownReport.Cluster, ownReport.Provenance is { IsOriginal: true });
         }
@@ -144,7 +155,10 @@ internal sealed class DiskTenantTracker(NodeId self)
         return now - _foreignActiveAt >= TimeSpan.FromMilliseconds(waitMs);
     }
 
-    /// <summary>Whether the sector's writer reports a quorate or changing view, or makes a claim that counts.</summary>
+    /// <summary>
+    /// Whether the sector's writer reports a quorate or changing view, or claims the vote. Claims of the parent
+    /// generation are ignored, because they come from nodes that the recovery has declared lost.
+    /// </summary>
     private static bool ShowsActivity(QuorumSector sector, bool isParentGeneration) =>
         sector.Report.State != PartitionState.Inquorate || (sector.Report.Claim is not null && !isParentGeneration);
 

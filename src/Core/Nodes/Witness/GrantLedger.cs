@@ -11,9 +11,14 @@ internal readonly partial record struct WitnessGrant(ViewId View, NodeSet Member
 /// vote is safe (paper 4.2.4).
 /// </summary>
 /// <remarks>
-/// A view that has the vote stores each commit on all of its members. So a later view misses no commit if, for each
-/// earlier grant, it contains a member of the granted view, or a node whose log has caught up since. That node has also
-/// left the granted view, which therefore cannot commit any more.
+/// A view that has the vote stores each commit on all of its members. A later view may get the vote only if it cannot
+/// have missed such a commit. That requires it to <i>cover</i> each earlier grant, in one of two ways:
+/// <list type="bullet">
+/// <item>It contains a member of the granted view, and that member still has its log.</item>
+/// <item>It contains a node whose log has caught up in the granted view, or in a later view.</item>
+/// </list>
+/// The covering node is now in the later view, so the granted view cannot commit any more. For example, after a grant
+/// to n1 alone, n2 alone is refused, because n1 may have made commits that n2 lacks.
 /// </remarks>
 /// <param name="Grants">Oldest first.</param>
 [Wire, Since(3)]
@@ -25,6 +30,7 @@ internal sealed partial record GrantLedger(
 
     public static GrantLedger Empty { get; } = new(Generation: 0, Grants: []);
 
+    /// <summary>The latest grant; the default value if there is none.</summary>
     public WitnessGrant Newest => Grants.Count == 0 ? default : Grants[^1];
 
     /// <summary>
@@ -33,11 +39,14 @@ internal sealed partial record GrantLedger(
     public GrantLedger ForGeneration(ulong generation) =>
         generation > Generation ? new GrantLedger(generation, Grants: []) : this;
 
+    /// <summary>Whether the latest grant went to exactly the view that sends this report.</summary>
     public bool HasGranted(PartitionReport report) =>
         report.Generation == Generation && Newest == new WitnessGrant(report.View, report.Members);
 
     /// <summary>
-    /// Checks a claim against the earlier grants. The outcome is <see cref="VoteOutcome.Granted"/> if it is eligible.
+    /// Checks the claim in a view's report against the earlier grants. The outcome is
+    /// <see cref="VoteOutcome.Granted"/> if the view may safely get the vote, and <see cref="VoteOutcome.Noted"/> if
+    /// the report has no claim. <paramref name="identity"/> identifies this witness's store, which the claim must name.
     /// </summary>
     public VoteVerdict CheckClaim(PartitionReport report, ulong identity)
     {
@@ -48,12 +57,13 @@ internal sealed partial record GrantLedger(
         if (claim.Identity != identity) return verdict with { Outcome = VoteOutcome.NotEnrolled };
         if (HasGranted(report)) return verdict;
 
-        // Each earlier grant must be covered in one of two ways: some member's log has caught up in the granted view or
-        // a later one (claim.Known), or a member of the granted view is present and still has its log (a keeper).
+        // claim.Keepers are the nodes that still have their logs: they have caught up since they got their disks.
         var keepers = claim.Keepers & report.Members;
+        var newestCaughtUpView = claim.Known;
         foreach (var grant in ledger.Grants.Reverse())
         {
-            var isCovered = grant.View.Packed <= claim.Known.Packed || grant.Members.Overlaps(keepers);
+            // Packed is a view's id as one number, which is larger for a later view.
+            var isCovered = grant.View.Packed <= newestCaughtUpView.Packed || grant.Members.Overlaps(keepers);
             var isClaimOutdated = grant.View.Packed >= report.View.Packed;
             if (!isCovered || isClaimOutdated)
                 return verdict with { Outcome = VoteOutcome.Behind, Needed = grant.Members - report.Members };
@@ -64,8 +74,7 @@ internal sealed partial record GrantLedger(
     }
 
     /// <summary>
-    /// Returns the ledger with a new grant for an eligible claim. Grants that include all of the new members are
-    /// dropped, because they could refuse no claim that the new grant allows.
+    /// Returns the ledger with a new grant, for a claim that <see cref="CheckClaim"/> has allowed.
     /// </summary>
     public GrantLedger WithGrant(PartitionReport report)
     {
@@ -73,13 +82,15 @@ internal sealed partial record GrantLedger(
         if (HasGranted(report)) return this;
         var grants = ForGeneration(report.Generation).Grants.ToList();
 
-        // A grant is not dropped merely because it is older than claim.Known. Only one member need have caught up in
-        // that view, and the other members may later claim the vote without that member.
+        // Drop each grant that includes all of the new members: a claim that covers the new grant covers that one too.
+        // Keep the other grants, even if this claim covers them because one member has caught up. The other members may
+        // later claim the vote without that member.
         grants.RemoveAll(grant => grant.Members.Contains(report.Members));
         grants.Add(new WitnessGrant(report.View, report.Members));
         if (grants.Count > MaxGrants)
         {
-            // Merge the two oldest grants. The result refuses every claim that either of them did.
+            // Merge the two oldest grants into one, with the later view and only their common members. The merged grant
+            // refuses every claim that either of the two refused.
             grants[1] = grants[1] with { Members = grants[0].Members & grants[1].Members };
             grants.RemoveAt(0);
         }

@@ -40,6 +40,7 @@ internal sealed class HeuristicsRunner(Func<long> nextCallId)
 
     public void OnTimer(HeuristicsDue due, Effects effects)
     {
+        // The timer names the run after which it was set, and is stale if another run has begun since.
         var isTimerCurrent = due.After == _lastCallId;
         if (isTimerCurrent) StartRunIfIdle(effects);
     }

@@ -10,7 +10,10 @@ internal interface IWitnessLink
     /// <summary>The name of the witness, as used in a sentence.</summary>
     string Name { get; }
 
-    /// <summary>The identity of the store that the cluster could enrol now; zero if unknown.</summary>
+    /// <summary>
+    /// The number that identifies the witness's current store (its stored data); zero if unknown. The cluster enrols a
+    /// witness under this number.
+    /// </summary>
     ulong Identity { get; }
 
     /// <summary>Whether the witness answers well enough to vote.</summary>
@@ -22,10 +25,13 @@ internal interface IWitnessLink
     /// <summary>The current warnings about the witness, for the node's status.</summary>
     IEnumerable<Finding> Findings { get; }
 
-    /// <summary>Whether the witness could now vote as the given enrolled store.</summary>
+    /// <summary>Whether the witness could vote now, if it was enrolled with the given <see cref="Identity"/>.</summary>
     bool CanVoteAs(ulong identity);
 
-    /// <summary>Sends this node's report, with its claim if it has one. Replies go to <see cref="OnReply"/>.</summary>
+    /// <summary>
+    /// Sends this node's periodic report to the witness. The report may include a request for the witness's vote.
+    /// Replies go to <see cref="OnReply"/>.
+    /// </summary>
     void Poll(Instant now, VotePoll poll, Effects effects);
 
     /// <summary>Handles a reply to a poll. Returns the verdict, or null if the reply decides nothing.</summary>

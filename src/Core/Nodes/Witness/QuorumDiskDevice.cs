@@ -4,14 +4,21 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// One device of <see cref="QuorumDiskLink"/>. Each I/O call reads all sectors, after writing this node's sector if
-/// that is allowed. At most one call is in progress.
+/// Reads and writes one device of a quorum disk, for <see cref="QuorumDiskLink"/>. A "call" is one I/O request: it
+/// writes this node's sector, if that is allowed, and then reads all sectors. At most one call is in progress.
 /// </summary>
 /// <remarks>
-/// A sector holds a node's report, its beat (a write counter), and its register (its Disk Paxos state). The first call
-/// only reads. The result shows the tenant, which is whoever uses the disk: this process (<c>Own</c>), possibly another
-/// process of this node (<c>Unsure</c>), the process of which this one is a clone (<c>Original</c>), or another cluster
-/// (<c>Foreign</c>). Later calls write the sector only if the tenant is <c>Own</c>.
+/// Each node has one sector. It holds the node's report on its partition, its beat (a write counter), and its register
+/// (its Disk Paxos state). Each method that needs this node's current report gets it in a <c>VotePoll</c>.
+/// <para>
+/// The first call only reads. From the result, the node learns the disk's tenant, that is, who uses the disk:
+/// <list type="bullet">
+/// <item><c>Own</c>: this process. Only then do later calls write the sector.</item>
+/// <item><c>Unsure</c>: perhaps another process that runs as this node.</item>
+/// <item><c>Original</c>: the machine of which this one is a clone.</item>
+/// <item><c>Foreign</c>: another cluster.</item>
+/// </list>
+/// </para>
 /// </remarks>
 internal sealed class QuorumDiskDevice(NodeId self, string path, Func<long> nextCallId)
 {
@@ -41,8 +48,8 @@ internal sealed class QuorumDiskDevice(NodeId self, string path, Func<long> next
     public string Path => path;
 
     /// <summary>
-    /// Distinguishes this device from others, and from itself before it was reinitialised. Zero if it has not been
-    /// read, or has another tenant.
+    /// A value that distinguishes this device from others, and from itself before it was reinitialised. Zero if the
+    /// device has not been read, or if its tenant is <c>Original</c> or <c>Foreign</c>.
     /// </summary>
     public ulong Tag => _tenancy.Tenant is Tenant.Unsure or Tenant.Own ? DiskTags.ComputeTag(_deviceIdentity) : 0;
 
@@ -55,6 +62,7 @@ internal sealed class QuorumDiskDevice(NodeId self, string path, Func<long> next
     /// <summary>Why the last call has failed, or the disk is not used; otherwise empty.</summary>
     public string Fault { get; private set; } = "";
 
+    /// <summary>Whether the device has been read, and has no fault.</summary>
     public bool IsReached => _deviceIdentity != 0 && Fault == "";
 
     /// <summary>
@@ -102,12 +110,16 @@ internal sealed class QuorumDiskDevice(NodeId self, string path, Func<long> next
         // identity, it must read again before it writes (scenario a-cluster-that-is-founded-late-inherits-no-vote).
         var wasReadAsSameCluster = _clusterIdAtLastRead == poll.Report.Cluster;
 
-        // An anonymous report (no cluster identity and no claim) could come from any cluster of this name, and must
-        // leave no trace on the disk.
+        // A report is anonymous if this node neither knows its cluster's identity nor claims the vote. Such a report
+        // could come from any cluster of this name, and must leave no trace on the disk.
         var mayWrite = isReadRecent && wasReadAsSameCluster && !poll.Report.IsAnonymous && !IsDuplicatePath;
+
+        // With quorum, take over a disk that another cluster has long stopped using, by erasing all its sectors.
         var shouldErase = mayWrite && _tenancy.IsAbandoned && poll.Report.State == PartitionState.Quorate;
         _isWriting = mayWrite && IsReached && _tenancy.Tenant == Tenant.Own;
-        var identity = _isWriting || shouldErase ? _deviceIdentity : 0; // Zero makes the call read only.
+
+        // A call changes the device only if it names the device's identity. With zero it only reads.
+        var identity = _isWriting || shouldErase ? _deviceIdentity : 0;
         var sector = new Payload(_writer.Written.ToArray());
         var timeout = TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs);
         effects.Ask(new QuorumDiskCall(_pendingCallId, path, identity, sector, timeout) { Erases = shouldErase });

@@ -11,9 +11,12 @@ namespace Ocf.Nodes;
 /// </summary>
 /// <remarks>
 /// A claim is a view's request for the vote, and the ledger lists the votes granted so far. A node's register is its
-/// Disk Paxos state in its sector. Each device has a tag (a short id), and an identity packs the tags of a set of
-/// devices into one number. A claim names the identity that the cluster has enrolled. After
-/// each read, <see cref="AdvanceClaim"/> takes the next of these steps:
+/// Disk Paxos state in its sector. A device is "reached" while its reads and writes succeed.
+/// <para>
+/// Each device has a tag (a short id), and an identity packs the tags of a set of devices into one number. A claim
+/// names the identity that the cluster has enrolled, and only a majority of those devices can grant it.
+/// </para>
+/// After each read, <see cref="AdvanceClaim"/> takes the next of these steps:
 /// <list type="number">
 /// <item>Check the claim against the latest ledger, and against the claims of other nodes.</item>
 /// <item>Phase one: write a ballot that is higher than all others (<c>Promised</c>).</item>
@@ -55,8 +58,8 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
     public string Name => "the quorum disk";
 
     /// <summary>
-    /// The combined tags of the working devices. Zero until each device has answered or failed, and also while fewer
-    /// than a majority are reached or two paths lead to the same device.
+    /// The combined tags of the configured devices that are reached. It is zero in three cases: fewer than a majority
+    /// are reached, two paths lead to the same device, or some device has neither answered nor failed yet.
     /// </summary>
     public ulong Identity =>
         IsReached && !HasDuplicatePaths && ConfiguredDevices.All(device => device.IsReached || device.Fault != "")
@@ -113,6 +116,7 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
         {
             var isForDevice = device.OnReply(now, diskReply, poll);
             if (!isForDevice || !device.IsReached) continue;
+            // Of two paths to the same disk, only one may count toward a majority.
             device.IsDuplicatePath =
                 _devices.Exists(other => other != device && !other.IsDuplicatePath && other.Tag == device.Tag);
 
@@ -219,8 +223,11 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
                 : null;
         }
 
+        // Known is the newest view in which a member of the claiming view has caught up with the replicated log.
         if (WasNewerGrantOverwritten(devices, claim.Known, report.View))
             return new VoteVerdict(report.View, identity, VoteOutcome.Behind);
+
+        // Before phase two, judge the claim as an arbiter would. Granted here only means that a ballot may go on.
         var ledger = FindLatestLedger(devices, identity);
         var verdict = _contest.JudgeClaim(now, self, ledger, identity, poll.Terms);
         if (verdict.Outcome != VoteOutcome.Granted)
@@ -238,9 +245,10 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
     }
 
     /// <summary>
-    /// Whether a grant that is newer than the claimants' logs was overwritten, so that their claim cannot be judged.
-    /// When a register's ledger is replaced by that of another set of devices, only the view of its newest grant
-    /// remains, as the register's <c>Floor</c>. A grant to the claiming view itself does not count.
+    /// Whether the disks have forgotten the details of a grant that is newer than <paramref name="caughtUpView"/>, so
+    /// that the claim cannot be judged. That happens when a register's ledger is replaced by the ledger of another set
+    /// of devices: only the view of the old ledger's newest grant remains, as the register's <c>Floor</c>. A grant to
+    /// the claiming view itself does not count.
     /// </summary>
     private static bool WasNewerGrantOverwritten(QuorumDiskDevice[] devices, ViewId caughtUpView, ViewId claimView) =>
         GetRegisters(devices)

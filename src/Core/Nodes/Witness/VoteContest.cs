@@ -3,15 +3,23 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Chooses among the eligible claims of one cluster, as corosync-qdevice(8) describes: by heuristics score, size,
-/// connected nodes and tie-breaker. The weight of the services ranks before the tie-breaker, unless that names a node.
-/// A claim waits only while a live rival may still beat it. This state is volatile and depends on timing, so it can
-/// only defer what the <see cref="GrantLedger"/> allows.
+/// Decides which partition of a cluster gets a witness's vote when several compete for it. The ranking follows
+/// corosync-qdevice(8). This state is volatile and depends on timing, so it can only defer a grant that the
+/// <see cref="GrantLedger"/> allows, and never adds one.
 /// </summary>
 /// <remarks>
-/// A claim is a view's request for the witness's vote, and is eligible if the ledger of earlier grants allows it. A
-/// side is a partition, and a rival is another side that may claim the vote too. A node is live for one lease after
-/// each report. <c>VoteTerms</c> holds the cluster's settings: the lease, the timeout and the tie-breaker.
+/// <list type="number">
+/// <item>Each node regularly reports its view. The node counts as live for one lease after each report.</item>
+/// <item>
+/// A report may include a claim, which here means a request for the vote. The claim is eligible if the ledger of
+/// earlier grants allows it.
+/// </item>
+/// <item>
+/// The claimant's side (its partition) is ranked against each rival, which is another live side that may claim the vote
+/// too. <see cref="Side.GetRank"/> lists the criteria.
+/// </item>
+/// <item>The claim is deferred while a rival may still beat it, but only until the timeout.</item>
+/// </list>
 /// </remarks>
 internal sealed class VoteContest
 {
@@ -61,6 +69,7 @@ internal sealed class VoteContest
         var isEligible = verdict.Outcome == VoteOutcome.Granted;
         if (!isEligible || ledger.HasGranted(report)) return verdict;
 
+        // Only nodes of the claimant's generation of the cluster compete with it.
         var live = FilterNodes(GetLiveNodes(now), reporter => reporter.Report.Generation == report.Generation);
         var membersInLaterView =
             FilterNodes(live & report.Members, reporter => reporter.Report.View.Packed > report.View.Packed);
@@ -138,7 +147,10 @@ internal sealed class VoteContest
     {
         public bool Beats(Side rival, VoteTerms terms) => GetRank(terms).CompareTo(rival.GetRank(terms)) > 0;
 
-        /// <summary>Returns the criteria in order of precedence. The higher tuple wins.</summary>
+        /// <summary>
+        /// Returns the criteria in order of precedence: heuristics score, size, connected members, the configured
+        /// tie-breaker node, the weight of the services, and the node index. The higher tuple wins.
+        /// </summary>
         private (int, int, int, bool, long, int) GetRank(VoteTerms terms)
         {
             var size = terms.PrefersLarger ? Members.Count : 0;

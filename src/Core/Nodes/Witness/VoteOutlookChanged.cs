@@ -3,22 +3,23 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Raised by <see cref="WitnessClient"/> when its prediction changes of whether the witness, although reachable, would
-/// refuse this node's next claim. Used for forecasts.
+/// Raised by <see cref="WitnessClient"/> when it changes its prediction of whether the witness would refuse this node's
+/// next request for its vote. Forecasts use it, because a witness may be reachable and still give no vote.
 /// </summary>
 internal sealed record VoteOutlookChanged(bool IsRefused) : Event
 {
-    /// <summary>Whether a verdict shows that the next claim (request for the vote) would be refused.</summary>
+    /// <summary>Whether the witness's last answer shows that it would refuse the next request for its vote.</summary>
     public static bool PredictsRefusal(VoteVerdict verdict, bool isQuorate)
     {
-        // The witness refuses a clone (Copy), a generation that a recovery has superseded, and a cluster for which it
-        // has no room.
+        // These refusals last: the witness takes this cluster for a clone of another (Copy), a recovery has superseded
+        // this generation, or the witness has no room for another cluster.
         if (verdict.Outcome is VoteOutcome.Copy or VoteOutcome.OlderGeneration or VoteOutcome.Full) return true;
 
-        // A vote for a later view than this node's quorate one must have gone to another history of the cluster, and
-        // the witness refuses every claim for an earlier view.
-        var wasNothingClaimed = verdict.Outcome == VoteOutcome.Noted;
+        // Noted means that this node only reported its view, and did not ask for the vote. If that view has quorum, a
+        // vote for a later view must have gone to another history of the cluster. The witness then refuses every
+        // request for an earlier view, such as this node's.
+        var wasVoteNotRequested = verdict.Outcome == VoteOutcome.Noted;
         var hasVotedForLaterView = verdict.Newest.Packed > verdict.View.Packed;
-        return wasNothingClaimed && isQuorate && hasVotedForLaterView;
+        return wasVoteNotRequested && isQuorate && hasVotedForLaterView;
     }
 }

@@ -6,7 +6,7 @@ namespace Ocf.Nodes;
 /// <summary>The entry for one cluster name in the status of an arbiter.</summary>
 /// <param name="GrantedTo">The members of the last view that has got the vote; empty if none has.</param>
 /// <param name="Others">How many further clusters or generations poll under that name.</param>
-/// <param name="Copies">The nodes that have a clone polling this arbiter.</param>
+/// <param name="Copies">The nodes of which a duplicate, such as a cloned machine, also polls this arbiter.</param>
 internal sealed record ServedCluster(
     string Name, ulong Identity, NodeSet Connected, ViewId GrantedView, NodeSet GrantedTo, int Others, NodeSet Copies);
 
@@ -16,10 +16,16 @@ internal sealed record ServedCluster(
 /// is written only when the history first polls, has quorum, gets a vote or is superseded.
 /// </summary>
 /// <remarks>
-/// A history is one generation of one cluster. It has a random identity at this arbiter, which the cluster enrols and
-/// then names in each claim (request for the vote). Its standing is <c>New</c> until it reports quorum, then
-/// <c>Served</c>, and <c>Superseded</c> once the cluster has been recovered into another generation. The cluster's own
-/// identity is a different number, which is <c>Cluster</c> in a report and <c>Owner</c> in a record.
+/// A history is one generation of one cluster. It passes through these steps:
+/// <list type="number">
+/// <item>A node first polls with a report of its view. The arbiter creates the history with the standing <c>New</c>,
+/// and gives it a random <c>Identity</c>.</item>
+/// <item>A node reports quorum, and the standing becomes <c>Served</c>.</item>
+/// <item>The cluster enrols the <c>Identity</c>, and from then on names it in each claim (request for the vote).</item>
+/// <item>If the cluster is recovered into another generation, the standing becomes <c>Superseded</c>.</item>
+/// </list>
+/// The "cluster identity" is a different number, which the cluster has given itself. It is <c>Cluster</c> in a report,
+/// and <c>Owner</c> in a record.
 /// </remarks>
 internal sealed class VoteService(Func<ulong> newIdentity) : IArbiterService
 {
@@ -75,13 +81,16 @@ internal sealed class VoteService(Func<ulong> newIdentity) : IArbiterService
     }
 
     /// <summary>
-    /// Returns the history to which a report belongs, or null. Several can match if a cluster identity is missing, and
-    /// one with exactly the report's identity is then preferred (true sorts above false).
+    /// Returns the history to which a report belongs, or null. Several can match if a cluster identity is missing. The
+    /// history with exactly the report's cluster identity is then preferred (true sorts above false).
     /// </summary>
     private static ArbiterHistory? FindMatchingHistory(List<ArbiterHistory> histories, PartitionReport report) =>
         histories.Where(each => each.Matches(report)).MaxBy(each => each.Record.Owner == report.Cluster);
 
-    /// <summary>Reports whether clones, or else other clusters, poll under the same name as this history.</summary>
+    /// <summary>
+    /// Returns who else polls under the same cluster name: a duplicate of one of this history's nodes, or else another
+    /// cluster.
+    /// </summary>
     private static Namesakes FindNamesakes(Instant now, ArbiterHistory history, List<ArbiterHistory> histories)
     {
         if (!history.GetClonedNodes(now).IsEmpty) return Namesakes.Copy;
@@ -139,9 +148,9 @@ internal sealed class VoteService(Func<ulong> newIdentity) : IArbiterService
             // because false sorts before true.
             var silentHistories =
                 histories.Where(each => now - each.LastPollAt > TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs));
-            if (silentHistories.MinBy(each => (each.Record.Standing == VoteStanding.Served, each.LastPollAt))
-                is not { } evicted)
-                return null;
+            var evicted =
+                silentHistories.MinBy(each => (each.Record.Standing == VoteStanding.Served, each.LastPollAt));
+            if (evicted is null) return null;
             histories.Remove(evicted);
             DeleteRecord(evicted, effects);
         }

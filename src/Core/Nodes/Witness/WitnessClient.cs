@@ -9,18 +9,24 @@ namespace Ocf.Nodes;
 /// lasts as long as its view, so the loss of the witness alone is only a warning.
 /// </summary>
 /// <remarks>
-/// The steps: this node polls the witness periodically with a report of its partition. When quorum raises
-/// <c>VoteWanted</c>, the polls also carry a claim, which is a request for the vote. The witness answers each poll with
-/// a verdict. A deferred claim is repeated soon. A granted vote is relayed to the other members, and each raises
-/// <c>VoteGranted</c>. A refusal or a timeout raises <c>VoteMissed</c>, but the claim stays open.
+/// <para>A vote is obtained in these steps:</para>
+/// <list type="number">
+/// <item>This node polls the witness periodically with a report of its partition.</item>
+/// <item>When the quorum component raises <c>VoteWanted</c>, the polls also carry a claim. In this file, a claim is a
+/// request for the vote.</item>
+/// <item>The witness answers each poll with a verdict. If it defers the claim, the claim is repeated soon.</item>
+/// <item>A granted vote is relayed to the other members, and each raises <c>VoteGranted</c>. A refusal or a timeout
+/// raises <c>VoteMissed</c>, but the claim stays open.</item>
+/// </list>
 /// <para>
-/// An identity names the store of a witness. During a change of witness a view may need the votes of several
-/// identities, and the voting link, which gets the claim, may lead to the previous witness.
+/// The identity of a witness is a number that names its store; zero means none. While the operator replaces the
+/// witness, a view may need the votes of both the previous and the new one. The <i>configured link</i> leads to the
+/// witness in the cluster file. The <i>voting link</i> leads to the witness whose vote is claimed next. Except during
+/// such a change, they are the same link.
 /// </para>
 /// <para>
-/// This folder holds both ends of the vote of a witness. On a node, <c>WitnessClient</c> claims the vote through an
-/// <c>IWitnessLink</c>, which is an <c>ArbiterLink</c> or <c>QuorumDiskLink</c>. On an arbiter, <c>VoteService</c>
-/// answers, and <c>VoteContest</c> chooses among the claims. <c>GrantLedger</c> decides whether a claim is safe.
+/// A link is an <c>ArbiterLink</c> or a <c>QuorumDiskLink</c>. On an arbiter, <c>VoteService</c> answers the polls,
+/// <c>VoteContest</c> chooses among the claims, and <c>GrantLedger</c> decides whether a claim is safe.
 /// </para>
 /// </remarks>
 internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescribed, IFindingSource
@@ -77,7 +83,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         Tells = [typeof(WitnessWarningChanged)],
     };
 
-    // The votes for this view, and for later views whose Install has not arrived yet.
+    // The votes for this view, and for later views that this node has not installed yet.
     private readonly List<VoteRelayed> _votes = [];
     private WitnessOptions? _options;
     private View? _view;
@@ -89,19 +95,20 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     // When this node first needed a vote since it last had quorum; null if it has needed none.
     private Instant? _voteNeededSince;
 
-    // The last request from quorum. It may be for an earlier view.
+    // The quorum component's last request for votes. It may be for an earlier view.
     private VoteWanted? _voteRequest;
 
     // The voting witness's last answer for the current view; null before the first.
     private VoteVerdict? _lastVerdict;
     private NodeSet _reachable;
+    // The event with which this incarnation started. It holds what the node had stored on its disk.
     private Started _started = new(Incarnation: 0, Records: []);
     private Instant _startedAt;
 
     // Null while this node does not know its cluster's identity.
     private ClusterIdentity? _clusterIdentity;
 
-    // Whether the cluster runs at a protocol level that predates cluster identities, so that none is to be awaited.
+    // Whether the cluster's protocol level predates cluster identities, so that this node need not wait for one.
     private bool _isLevelWithoutIdentities;
 
     // The values last raised with WitnessSeen, WitnessWarningChanged and VoteOutlookChanged.
@@ -149,7 +156,11 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
 
     private TimeSpan Timeout => _options?.Timeout ?? WitnessOptions.DefaultTimeout;
 
-    /// <summary>This node's cluster identity, recovery parent and process id, which every poll carries.</summary>
+    /// <summary>
+    /// Tells the witness, in every poll, which cluster and process is asking. <c>IsAwaited</c> means that this node has
+    /// yet to learn its cluster's identity. <c>Parent</c> is the previous generation, after a recovery that gave up
+    /// some nodes. <c>Process</c> is a random number of this run of the daemon.
+    /// </summary>
     private Provenance Provenance => new(
         Cluster: _clusterIdentity?.Id ?? 0,
         IsOriginal: _clusterIdentity is { IsOriginal: true },
@@ -162,8 +173,8 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     private TimingOptions Timing => node.Configuration.Timing;
 
     /// <summary>
-    /// The polling interval. Even with a heartbeat of slack added, a dead node's lease ends before its peers declare it
-    /// lost.
+    /// The polling interval: half a token. A poll renews this node's lease at the witness for this interval plus one
+    /// heartbeat. So the lease of a dead node ends before its peers declare the node lost, which takes a whole token.
     /// </summary>
     private TimeSpan PollInterval => new(Timing.Token.Ticks / 2);
 
@@ -288,7 +299,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         _startedAt = now;
         _clusterIdentity = started.Cluster;
 
-        // Until the first quorate view shows the level, use the stored one. A new store's level says nothing yet.
+        // Until a quorate view shows the protocol level, use the stored level. A new store has no meaningful level yet.
         _isLevelWithoutIdentities = started is { Level: < FeatureLevel.Provenance, History.IsNew: false };
         Configure(now, effects);
     }
@@ -352,8 +363,8 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
                 effects.Raise(new VoteGranted(vote.View, vote.Identity));
         if (ConfiguredLink is not null) Heuristics.Restart(effects);
 
-        // Poll in a later step, after quorum has had the chance to request a vote for this view. A report without the
-        // claim would let a worse rival win.
+        // Poll in a later step, after the quorum component has had the chance to request a vote for this view. A poll
+        // without the claim could let a less suitable partition win the vote.
         ScheduleExtraPoll(TimeSpan.Zero, effects);
     }
 
@@ -394,7 +405,10 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         effects.Raise(seen);
     }
 
-    /// <summary>Raises an event if the warning text has changed, and one if the expected refusal has.</summary>
+    /// <summary>
+    /// Raises <see cref="WitnessWarningChanged"/> if the warning text has changed, and <see cref="VoteOutlookChanged"/>
+    /// if the prediction of whether the witness would refuse its vote has changed.
+    /// </summary>
     private void RaiseWarningChanges(Effects effects)
     {
         var warning = string.Join("; ", this.GetFindingTexts());
@@ -443,7 +457,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     {
         var claim = FindNextClaim();
 
-        // The electorate that enrolled the claimed identity knows the address of that witness.
+        // Find the address of the claimed witness. It is stored with the electorate in force that enrolled the witness.
         var enrolled =
             claim is null ? null : _voteRequest?.InForce.LastOrDefault(each => each.Identity == claim.Identity);
         Links.SelectVotingLink(claim?.Identity ?? 0, enrolled?.Address ?? "");
@@ -509,10 +523,12 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     }
 
     /// <summary>
-    /// Whether this node may send its claim now. It may not while another view is about to follow. A witness that the
-    /// operator has removed is asked only after a delay, as a last resort. The new quorum rules would wait for a node
-    /// that is merely restarting, whereas the old witness's vote could get that node fenced
-    /// (scenario a-majority-survives-a-restart-during-a-change-of-witness).
+    /// Whether this node may send its claim now. It may not while another view is about to follow.
+    /// <para>
+    /// A witness that the operator has removed is asked only after a delay, as a last resort. Suppose that n2 merely
+    /// restarts during the change. The new quorum rules would wait for n2, whereas the previous witness's vote could
+    /// get n2 fenced (scenario a-majority-survives-a-restart-during-a-change-of-witness).
+    /// </para>
     /// </summary>
     private bool MayClaim(Instant now)
     {

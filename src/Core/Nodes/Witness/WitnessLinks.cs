@@ -4,9 +4,13 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Holds the links to the configured witness and to the witness that receives claims. They differ during a change of
-/// witness: until only the new one is enrolled, a view may need the vote of the previous one.
+/// Holds this node's links to witnesses: the one that the cluster file names, and possibly the previous one.
 /// </summary>
+/// <remarks>
+/// A "claim" here is a view's request for a witness's vote. A witness keeps its state for the cluster in a "store",
+/// which has a numeric identity, and only the store that the cluster has enrolled may vote. If an operator replaces
+/// arbiter A by arbiter B, the file names B at once, but claims may go to A until only B's store is enrolled.
+/// </remarks>
 internal sealed class WitnessLinks(NodeId self, Func<ulong> incarnation, Func<long> nextCallId)
 {
     private WitnessOptions? _options;
@@ -50,8 +54,9 @@ internal sealed class WitnessLinks(NodeId self, Func<ulong> incarnation, Func<lo
     }
 
     /// <summary>
-    /// Selects the witness that receives the claim for the enrolled store with the given identity. The configured
-    /// witness is preferred if it has that store, because it may be the enrolled one at a new address.
+    /// Chooses whether claims go to the configured witness or to the previous one. <paramref name="identity"/> is that
+    /// of the enrolled store whose vote is needed. The configured witness is preferred if it has that store, because
+    /// it may be the same witness at a new address.
     /// </summary>
     /// <param name="address">
     /// The address at which the store was enrolled; empty if that is unknown, or nothing is claimed.

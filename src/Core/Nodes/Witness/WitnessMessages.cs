@@ -4,16 +4,23 @@ namespace Ocf.Nodes;
 
 /// <summary>What a node reports to a witness with every poll.</summary>
 /// <remarks>
-/// The types in this file form the witness protocol. A node sends a <see cref="VotePoll"/> periodically, and adds a
-/// claim if its view needs the vote. The witness answers with a <see cref="VoteVerdict"/>. A store is the state that a
-/// witness keeps for one history (one generation of one cluster), and its ledger lists the votes granted so far. A
-/// store has an identity, which the cluster enrols. The cluster's own identity is another number, in the provenance.
+/// The types in this file form the witness protocol:
+/// <list type="number">
+/// <item>Each node periodically sends this report to the witness in a <see cref="VotePoll"/>.</item>
+/// <item>If the node's view needs the witness's vote, the report includes a "claim" (<see cref="VoteClaim"/>).</item>
+/// <item>The witness answers with a <see cref="VoteVerdict"/>, and lists each granted vote in its "ledger".</item>
+/// <item>A node that gets the vote informs the other members with <see cref="VoteRelayed"/>.</item>
+/// </list>
+/// A "history" is one generation of one cluster, and a "store" is the state that a witness keeps for one history.
+/// There are two kinds of identity. A store's identity is the number that the cluster enrols, and is always called
+/// <c>Identity</c>. The cluster's own identity is <see cref="Provenance.Cluster"/>.
 /// </remarks>
 /// <param name="Generation">See <see cref="ClusterGeneration.Number"/>.</param>
 /// <param name="Members">Empty before the first view.</param>
 /// <param name="Claim">Null unless the view asks for the vote.</param>
 /// <param name="Provenance">
-/// Null if the sender runs release 0.2.0. Later releases send it at every protocol level, because a witness has none.
+/// Which cluster and process the report comes from; null if the sender runs release 0.2.0. Later releases send it
+/// whatever the cluster's protocol level, because a witness has no protocol level.
 /// </param>
 /// <param name="Weight">
 /// The weight of the services that the node runs. The heavier of two equal sides gets the vote.
@@ -28,7 +35,8 @@ internal sealed partial record PartitionReport(
     public ulong Cluster => Provenance?.Cluster ?? 0;
 
     /// <summary>
-    /// Whether the report could come from any cluster of that name, so that it must leave no trace at the witness.
+    /// Whether the sender neither knows its cluster's identity yet nor claims the vote. Such a report could come from
+    /// any cluster of that name, so it must leave no trace at the witness.
     /// </summary>
     public bool IsAnonymous => Provenance is { IsAwaited: true } && Claim is null;
 
@@ -62,7 +70,9 @@ internal sealed partial record PartitionReport(
 /// True if the node does not know the identity yet, although the cluster may have one or be about to get one.
 /// </param>
 /// <param name="Parent">The generation from which this one was recovered; absent if it was not.</param>
-/// <param name="Process">Random for each incarnation, so a clone of the node's disk has another.</param>
+/// <param name="Process">
+/// A random id of the sender's incarnation. A machine that was cloned from the node's disk reports a different id.
+/// </param>
 [Wire, Since(FeatureLevel.Provenance)]
 internal sealed partial record Provenance(
     [Fixed64] ulong Cluster, bool IsOriginal, bool IsAwaited, ulong? Parent, [Fixed64] ulong Process);
@@ -89,7 +99,9 @@ internal enum HeuristicsResult
 /// <summary>A view's request for the vote of a witness.</summary>
 /// <param name="Identity">The identity of the store that the cluster has enrolled. No other store may vote.</param>
 /// <param name="Known">The newest view in which one of the members has caught up with the log.</param>
-/// <param name="Keepers">The members that have caught up at least once on their present disks.</param>
+/// <param name="Keepers">
+/// The members that have caught up with the log at least once since they got their present disks.
+/// </param>
 [Wire, Since(3)]
 internal sealed partial record VoteClaim([Fixed64] ulong Identity, ViewId Known, NodeSet Keepers);
 
@@ -97,9 +109,11 @@ internal sealed partial record VoteClaim([Fixed64] ulong Identity, ViewId Known,
 /// The cluster's settings by which a witness chooses among the claims that its ledger allows (the eligible ones). A
 /// rival is a node of another partition that may claim the vote too. Safety depends on none of these settings.
 /// </summary>
-/// <param name="LeaseMs">The silence after which a node is no rival any more.</param>
+/// <param name="LeaseMs">How long a node may be silent before it no longer counts as a rival.</param>
 /// <param name="TimeoutMs">The longest that an eligible claim waits for rivals.</param>
-/// <param name="PrefersLarger">With equal scores the larger view wins, as under <c>lms</c>.</param>
+/// <param name="PrefersLarger">
+/// Whether the larger view wins if the scores are equal, as under the algorithm <c>lms</c> (last man standing).
+/// </param>
 /// <param name="TieBreaker">The node whose view wins a draw; empty to go by the numbers of the nodes.</param>
 /// <param name="PrefersHighest">Whether the highest node number then wins, instead of the lowest.</param>
 [Wire, Since(3)]
@@ -113,7 +127,7 @@ internal enum VoteOutcome
     /// <summary>Nothing was claimed.</summary>
     Noted,
 
-    /// <summary>A live rival is preferred, or may be.</summary>
+    /// <summary>The vote is withheld for now, because a live node of another partition is or may be preferred.</summary>
     Deferred,
     Granted,
 
@@ -141,8 +155,8 @@ internal enum VoteOutcome
 /// <summary>A node's periodic report to its witness, which may include a claim to the vote.</summary>
 /// <param name="AgeMs">How long the sender's process has run.</param>
 /// <param name="Rival">
-/// Repeats <see cref="VoteVerdict.Rival"/>, which proves that the sender and that rival process have run at the same
-/// time.
+/// The id of a suspected clone of the sender, and not a rival partition. It echoes <see cref="VoteVerdict.Rival"/>, to
+/// prove to the witness that the sender and that other process have run at the same time.
 /// </param>
 /// <param name="WasSuperseded">The last verdict was <see cref="VoteOutcome.OlderGeneration"/>.</param>
 [Wire(41, 0), Since(3)]
@@ -156,7 +170,10 @@ internal sealed partial record VotePoll(
 /// <param name="Identity">The identity of the store that answers.</param>
 /// <param name="Needed">With <see cref="VoteOutcome.Behind"/>: the nodes of which the view needs at least one.</param>
 /// <param name="Newest">The last view that has got the vote.</param>
-/// <param name="Rival">A younger process that has reported as the same node; zero for none.</param>
+/// <param name="Rival">
+/// The <see cref="Provenance.Process"/> of a suspected clone: a younger process that has reported as the same node.
+/// Zero if there is none.
+/// </param>
 /// <param name="Namesakes">Who else polls the arbiter under the same cluster name.</param>
 [Wire(41, 1), Since(3)]
 internal sealed partial record VoteVerdict(
@@ -190,6 +207,7 @@ internal sealed partial record VoteRelayed(ViewId View, [Fixed64] ulong Identity
 /// <param name="Identity">The identity of this store, which the cluster enrols.</param>
 /// <param name="Owner">The cluster's own identity (<see cref="Provenance.Cluster"/>); zero if it is not known.</param>
 /// <param name="IsOriginal">True if the cluster was founded with that identity.</param>
+/// <param name="Standing">Whether this generation is new, in service or superseded.</param>
 /// <param name="Founders">The nodes that have recovered the cluster from this generation, if it is superseded.</param>
 [Wire(41, 32), Since(3)]
 internal sealed partial record ArbiterVotesRecord(

@@ -74,6 +74,7 @@ internal sealed class CleanupPlanner(ClusterState state, ActionGraph graph, Step
     private void PlanDeletion(string id, Node node, ResourceSteps? steps)
     {
         if (!IsReachable(node) || node.IsStandby || node.IsShuttingDown || state.Find(id) is { IsFailed: true }) return;
+        // The action names here and elsewhere in this class are Pacemaker's.
         var delete = graph.Add("delete", steps?.Instance, node, isRequired: true, "no longer configured");
         delete.RecordId = id;
         foreach (var stop in steps?.Stops ?? [])

@@ -1,13 +1,18 @@
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// Adds the ordering edges that Pacemaker's plan for a CIB has and the graph of Ocf's planner lacks. They change no
-/// action, and an edge that would create a cycle is left out.
+/// Adds the ordering edges that Pacemaker's plan for a CIB (its configuration document) has, and that the graph of
+/// Ocf's planner lacks. An edge makes one action wait for another. No action is changed, and an edge that would create
+/// a cycle is left out.
 /// </summary>
 /// <remarks>
 /// There are three kinds of edges. Some concern steps that only a CIB's plan has, such as probes and monitors. Some
 /// stand for checks that a running Ocf cluster makes before each step. The rest imitate a quirk, which is a peculiarity
 /// of Pacemaker, and are added only if the state has that quirk.
+/// <para>
+/// An action's "task" is its kind, such as "start". <c>AddOrderEdges(a, b)</c> makes every action in b wait for every
+/// action in a. A primitive is a single resource, as opposed to a group, a clone or a bundle of containers.
+/// </para>
 /// </remarks>
 internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
 {
@@ -59,7 +64,7 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
             OrderPhases(resource);
         }
 
-        // Unless it is configured otherwise, a clone is ordered only if it is inside another resource.
+        // A clone's instances are ordered if its settings say so, and by default if it is inside another resource.
         var isConfiguredClone = resource is { Clone: not null, Definition.IsImplied: false };
         var isOrdered = resource.Settings.IsOrdered ?? (resource.Parent is not null);
         if (isConfiguredClone && state.HasQuirk(Quirk.InstancesTakeTurns) && isOrdered)
@@ -141,7 +146,8 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
             AddOrderEdges(actionsByTask["stop"],
                 [.. actionsByTask["start"].SelectMany(start => FindActions(start.Instance, "start", "migrate_to"))]);
 
-        // The remaining edges concern a remote or guest node and its connection.
+        // The remaining edges concern a remote node. Its connection to the cluster is a resource. If the node is a
+        // guest, then the connection's container is the resource that runs it, such as a virtual machine.
         if (node.Connection is not { } connection) return;
         AddOrderEdges(FindActions(connection, "start"), [.. actionsByTask["monitor"]]);
         AddOrderEdges(FindActions(connection, "stop"), FindActions(connection.Container, "start"));

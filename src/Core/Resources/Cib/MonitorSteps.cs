@@ -3,9 +3,14 @@ using Ocf.Kernel;
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// Plans recurring monitors: starts them with their resource, and replaces them when its role changes. Monitors for the
-/// stopped role watch the nodes on which a resource must not be active.
+/// Adds to a plan the steps that start and cancel recurring monitors. A monitor starts with its resource, and is
+/// replaced when the resource's role changes. A monitor for the stopped role watches a node on which the resource must
+/// not be active.
 /// </summary>
+/// <remarks>
+/// A resource's monitors are told apart by their intervals. Whether a monitor runs now is derived from the node's
+/// records of past operations, which are ordered by their call numbers (<c>Call</c>).
+/// </remarks>
 internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTable table)
 {
     /// <summary>The OCF exit code of a resource that runs in the promoted role.</summary>
@@ -13,7 +18,9 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
 
     private readonly ParameterChangeDetector _changeDetector = new(state);
 
-    /// <summary>Adds the monitors that one primitive needs after the plan, and cancels the others.</summary>
+    /// <summary>
+    /// Adds the monitors that one primitive (a single resource) needs after the plan, and cancels the others.
+    /// </summary>
     public void AddMonitors(ResourceSteps steps)
     {
         var instance = steps.Instance;
@@ -25,10 +32,10 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
         // Maintenance ends the monitors too; a resource that is only unmanaged is still watched.
         var isUnderMaintenance = finalNode is { IsUnderMaintenance: true } || instance.Meta.GetBoolean("maintenance")
             || state.Options.Maintenance;
-        // An unmanaged resource survives the loss of quorum even if the policy is to stop, but gets no new monitor.
-        var shouldStopForQuorum = !state.HasQuorum && state.Options.QuorumPolicy == QuorumPolicy.Stop
+        // The quorum policy "stop" does not stop an unmanaged resource, but such a resource gets no new monitor.
+        var isUnmanagedWithoutQuorum = !state.HasQuorum && state.Options.QuorumPolicy == QuorumPolicy.Stop
             && !Placement.IsManaged(instance);
-        if (!isUnderMaintenance && !shouldStopForQuorum) StartMissingMonitors(steps, finalNode, role, isStarting);
+        if (!isUnderMaintenance && !isUnmanagedWithoutQuorum) StartMissingMonitors(steps, finalNode, role, isStarting);
 
         // Cancel monitors only if the plan gives the resource an active role. A stop ends them anyway.
         var willBeActive = instance.NextRole > Role.Stopped;
@@ -65,9 +72,9 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
             }
 
             if (node is null || !AppliesToRole(operation.Role, role)) continue;
-            var mustStart =
-                isStarting || LosesMonitorsWithConnection(node)
-                    || !HasUpToDateMonitor(instance, node, operation.IntervalMs);
+            var mustStart = isStarting
+                || LosesMonitorsWithConnection(node)
+                || !HasUpToDateMonitor(instance, node, operation.IntervalMs);
             if (!mustStart) continue;
             var monitor = graph.Add("monitor", instance, node, isRequired: true, "recurring", operation.IntervalMs);
             if (isStarting && steps.Start is { } start) ClusterAction.Connect(start, monitor, Link.Order);
@@ -76,8 +83,9 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
     }
 
     /// <summary>
-    /// Whether a node's monitors must be started again. The monitors of a remote node end when its connection resource
-    /// restarts, but not when that resource migrates.
+    /// Whether a node's monitors must be started again, because the node is not online yet or its connection restarts.
+    /// The cluster reaches a remote node through a connection resource. A restart of that resource ends the node's
+    /// monitors, but a migration does not.
     /// </summary>
     private bool LosesMonitorsWithConnection(Node node) => !node.IsOnline
         || (node.Connection is { } connection
@@ -88,6 +96,8 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
     {
         Invariant.That(steps.Instance.IsPrimitive);
         if (steps.FindStopOn(steps.Instance.RunningOn.FirstOrDefault()) is { IsRequired: true }) return null;
+
+        // A remote node that is offline counts too, if the plan places its connection resource on some node.
         return steps.Instance.RunningOn.FirstOrDefault(node => !node.IsUnclean
             && (node.IsOnline || node is { Kind: NodeKind.Remote, Connection.Target: not null }));
     }
@@ -198,7 +208,8 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
             }
 
             if (isWanted || (isLeavingNode && isConfigured)) continue;
-            // This monitor is for another role. If its parameters have changed too, Pacemaker treats it as ended.
+            // The monitor is configured for another role. If its parameters have changed too, Pacemaker treats it as
+            // ended and plans no cancellation, and so does Ocf.
             if (isConfigured && wantsAnyMonitor && _changeDetector.HasChanged(instance, node, runningMonitor)) continue;
             // A monitor that is no longer configured is cancelled only with the option stop-orphan-actions.
             if (isConfigured || state.Options.StopOrphanActions)
@@ -215,7 +226,8 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
     {
         var instance = steps.Instance;
         Invariant.That(operation.Role == Role.Stopped);
-        // Skip anonymous clones, because an instance cannot be distinguished from the one that may run on a node.
+        // Skip a clone whose instances are interchangeable: the monitor could not tell this stopped instance from
+        // another one that rightly runs on the node.
         if (instance.EnclosingClone is { Clone.IsUnique: false }) return;
         foreach (var node in state.Nodes)
         {

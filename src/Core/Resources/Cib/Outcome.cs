@@ -5,7 +5,10 @@ namespace Ocf.Resources.Scheduling;
 /// <summary>Computes the role and the nodes of every resource once all planned steps have succeeded.</summary>
 internal sealed class Outcome(ClusterState state, Transition transition)
 {
-    /// <summary>Returns the final placement of each listed primitive, and of each replica of a bundle.</summary>
+    /// <summary>
+    /// Returns the final placement of each configured primitive and of each replica of a bundle, except for the groups
+    /// and clones that <see cref="IsUnlisted"/> excludes.
+    /// </summary>
     public IReadOnlyList<PlacedResource> ListPlacedResources()
     {
         var placed = new List<PlacedResource>(state.Primitives.Length);
@@ -33,6 +36,7 @@ internal sealed class Outcome(ClusterState state, Transition transition)
     }
 
     /// <summary>Returns the state before and after the plan, and the steps, of each primitive that has steps.</summary>
+    /// <param name="ordered">The planned actions, in the order of their execution.</param>
     /// <param name="plannedActions">
     /// The public form of each action of <paramref name="ordered"/>, at the same index.
     /// </param>
@@ -50,10 +54,15 @@ internal sealed class Outcome(ClusterState state, Transition transition)
     /// <summary>
     /// Whether to omit an unmanaged group or clone that is active only on offline nodes, as Pacemaker does.
     /// </summary>
-    private bool IsUnlisted(Instance resource) => state.HasQuirk(Quirk.LeftBehindIsUnlisted) && !resource.IsPrimitive
-        && Array.Exists(resource.Primitives, IsUnmanagedOnOfflineNodes)
-        && Array.TrueForAll(
+    private bool IsUnlisted(Instance resource)
+    {
+        if (!state.HasQuirk(Quirk.LeftBehindIsUnlisted) || resource.IsPrimitive) return false;
+        if (!Array.Exists(resource.Primitives, IsUnmanagedOnOfflineNodes)) return false;
+
+        // All other primitives of the group or clone must end up stopped.
+        return Array.TrueForAll(
             resource.Primitives, each => IsUnmanagedOnOfflineNodes(each) || GetFinalPlacement(each).Nodes.Count == 0);
+    }
 
     private static bool IsUnmanagedOnOfflineNodes(Instance instance) =>
         instance.IsActive && !Placement.IsManaged(instance)

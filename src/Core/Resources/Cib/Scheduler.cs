@@ -6,10 +6,8 @@ namespace Ocf.Resources.Scheduling;
 /// steps such as monitors, which Pacemaker plans but a running Ocf cluster performs without a plan.
 /// </summary>
 /// <remarks>
-/// This folder plans for a Pacemaker CIB with the placement and ordering code that clusters use. <c>Scheduler</c> is
-/// the entry point, and returns a <c>Schedule</c>. <c>MonitorSteps</c>, <c>NotificationSteps</c>, <c>UnfencingSteps</c>
-/// and <c>ImpliedOrders</c> add the steps and orders that only such a plan has. <see cref="Outcome"/> computes the
-/// final state.
+/// A "primitive" is a single resource, as opposed to a group, clone or bundle. A "transition" is the graph of the
+/// actions that lead from the current state to the chosen placement.
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class Scheduler
@@ -38,6 +36,8 @@ public static class Scheduler
         new TicketRules(state).Apply();
         if (state.Options.ShutdownLock) ShutdownLocks.Apply(state);
         new Placement(state).PlaceAll();
+
+        // For each resource that stays on its node, find what changed parameters require, such as a reload.
         var changes = new ParameterChangeDetector(state);
         foreach (var each in state.Primitives)
             if (each.Target is { } node && each.RunningOn.Contains(node))
@@ -45,6 +45,8 @@ public static class Scheduler
 
         // Plan and order the actions.
         var transition = BuildTransition(state);
+
+        // Convert the graph and the final state into the result.
         var ordered = ExecutionOrder.Sort(transition.Graph);
         var outcome = new Outcome(state, transition);
         var actions = Array.ConvertAll(ordered, action => new PlannedAction(
@@ -62,6 +64,7 @@ public static class Scheduler
         // The agent inside a bundle's container may store its attributes on the node that hosts the container.
         if (node.IsBundleContainer && instance.Meta["container-attribute-target"] == "host")
             node = node.Connection?.Container?.RunningOn.FirstOrDefault() ?? node;
+        // Pacemaker stores a promotion score in the node attribute "master-" followed by the instance's id.
         var value = node.Attributes["master-" + instance.GetActionId(node)];
         // The instances of an anonymous clone may also use an attribute without an instance number.
         if (instance.EnclosingClone is { Clone.IsUnique: false })
@@ -78,6 +81,7 @@ public static class Scheduler
         new UnfencingSteps(state, graph).AddActions();
         AddShutdowns(state, graph, table);
         transition.ResolveSteps();
+
         // Reload only if no start is planned, because a restart applies the new parameters too.
         foreach (var steps in table.All)
             if (steps.NeedsReload && steps.Start is { IsPlanned: false, IsPossible: true })
@@ -87,6 +91,8 @@ public static class Scheduler
                     steps.Instance.Target,
                     isRequired: true,
                     "resource definition change");
+
+        // Add the cleanups, monitors and notifications.
         new CleanupPlanner(state, graph, table).AddActions();
         var monitors = new MonitorSteps(state, graph, table);
         foreach (var steps in table.All) monitors.AddMonitors(steps);
@@ -95,6 +101,8 @@ public static class Scheduler
         foreach (var resource in state.Resources)
             foreach (var clone in resource.Kind == ResourceKind.Bundle ? resource.Children : resource.AsArray)
                 notifications.AddNotifications(clone);
+
+        // Add the orders that only a plan for a CIB has. An order needs at least two actions.
         var plan = ExecutionOrder.Sort(graph);
         if (plan.Length >= 2) new ImpliedOrders(state, plan).AddEdges(transition.Orders);
         return transition;

@@ -17,7 +17,8 @@ internal static class ShutdownLocks
         {
             // Only plain primitives are locked: no clone instances, fence devices, or connections to remote nodes.
             if (state.Find(record.Id) is not
-                { IsPrimitive: true, EnclosingClone: null, IsFenceDevice: false, RemoteNode: null } instance) continue;
+                { IsPrimitive: true, EnclosingClone: null, IsFenceDevice: false, RemoteNode: null } instance)
+                continue;
 
             // An active resource is locked when the only node that runs it shuts down. For a stopped resource,
             // record.ShutdownLock is the time at which it was locked, or zero if it was not. That lock lasts until the
@@ -27,6 +28,8 @@ internal static class ShutdownLocks
                 : record.ShutdownLock > 0
                     && (limitSeconds == 0 || state.Input.Now <= record.ShutdownLock + limitSeconds);
             if (!isLocked) continue;
+
+            // Ban the resource from every other node.
             foreach (var other in state.Nodes.Where(each => each != node))
                 instance.Scores[other.Index] = Score.MinusInfinity;
         }

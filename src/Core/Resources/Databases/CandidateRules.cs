@@ -67,6 +67,7 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
     /// <summary>Returns the candidate's next step. The keeper calls this again after each step.</summary>
     public CopyStep Decide()
     {
+        // If the record names this attempt and its election is closed, this copy has committed its win.
         var isOwnElection = Record.Attempt == input.Attempt;
         if (isOwnElection && !Record.IsElecting) return BecomePrimary();
 
@@ -91,8 +92,8 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
         var answered = MemberCopies.Where(_state.HasAnswered) + input.Self;
 
         // After the timeout, a forced candidate that is not streaming gives up on the WAL of copies that are ahead.
-        if (isChosenByOperator && input.Age >= ForcedTimeout && !Local.IsStreaming)
-            answered -= answered.Where(IsAhead);
+        var ignoresCopiesAhead = isChosenByOperator && input.Age >= ForcedTimeout && !Local.IsStreaming;
+        if (ignoresCopiesAhead) answered -= answered.Where(IsAhead);
 
         // Only the copies whose WAL this one has, or can fetch, count towards its proof.
         var fetchableCopies = Succession.FindNodesWithFetchableWal(_state, answered, input.Self);
@@ -110,7 +111,8 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
 
         // Only an operator can choose among several databases, or accept a timeline that the record has not assigned.
         if (!needsForce && Succession.IsAmbiguous(_state, answered)) return GiveUp(input);
-        if (Local.Data == CopyData.Whole) return CatchUp(fetchableCopies, needsForce);
+        var hasUsableData = Local.Data == CopyData.Whole;
+        if (hasUsableData) return CatchUp(fetchableCopies, needsForce);
 
         // This copy has no usable data. It may create the database only if no copy that answered has any.
         var areAllEmpty = _state.ReportsOf(answered).All(each => each.Copy.Data == CopyData.None);
@@ -125,6 +127,7 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
     /// <summary>Returns the next step after this copy has won the election: it resumes, or is promoted.</summary>
     private CopyStep BecomePrimary()
     {
+        // Resume only if the server is still stopped at exactly the position that the winning record names.
         if (Local is { CanResume: true, Server: ServerState.Down }
             && Local.Position == new WalPosition(Record.Timeline, Record.ResumedAt))
             return new CopyStep.Resume(Record.Rule);
@@ -213,8 +216,8 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
         if (!isBehind || skipsCatchUp)
             return FreezeUnlessResuming() ?? new CopyStep.Commit(BuildWinningRecord(sources, needsForce));
 
-        // Choose the furthest copy that is ahead and accepts sessions. There may be none: a copy that cannot send its
-        // WAL still counts as within reach until this copy's own position is final.
+        // Choose the furthest copy that is ahead and accepts sessions (IsSource). There may be none, because until this
+        // copy is frozen, fetchableCopies can include a copy that cannot send its WAL.
         var source = Array.Find(sources, each => each.Copy.IsSource && IsAhead(each.Node))?.Node;
 
         // Freeze before following a new source, or giving up. Until then, this copy's position may be too low, so that
@@ -244,6 +247,7 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
         // A restart procedure that was switching the primary is done with that stage.
         var record =
             Record.Procedure?.Stage == DatabaseStage.Switching ? Record.WithStage(DatabaseStage.Following) : Record;
+        // A forced promotion without a record (no primary is known) skips timelines that absent nodes may have used.
         var timelineStep = needsForce && Record.Primary is null ? TimelinesSkippedWithoutRecord : 1;
         var isNewlyCreated = Local.Origin == CopyOrigin.Created && Local.System != Record.System;
         return record with
@@ -252,6 +256,7 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
             Timeline = HighestUsedTimeline + (WillResume ? 0 : timelineStep),
             ResumedAt = WillResume ? Local.Position.Lsn : 0,
             Holders = PrimaryRules.ExtendHolders(completeCopies, rule, _state.HasCopy),
+            // Near lists the asynchronous standbys that are within the allowed lag.
             Near = isAsync ? copiesAtSamePosition : [],
             // A new database must not write to the WAL archive until its primary has checked whose archive that is.
             NewSystem = isNewlyCreated ? Local.System : Record.NewSystem,

@@ -4,8 +4,12 @@ namespace Ocf.Resources;
 /// What a keeper observes about its copy in addition to <see cref="LocalCopy"/>, and does not publish (paper 4.4.4).
 /// </summary>
 /// <remarks>
-/// A standby's "upstream" is the server from which it gets WAL. The standby is "attached" while it may connect there.
-/// A position is "final" once the copy's WAL cannot grow. A "procedure" is an operator's restart, restore or upgrade.
+/// <list type="bullet">
+/// <item>A standby's "upstream" is the server from which it gets WAL.</item>
+/// <item>A standby is "attached" while it may connect to its upstream. To "detach" it here means to forbid that.</item>
+/// <item>A copy's position in the WAL is "final" once its WAL cannot grow.</item>
+/// <item>A "procedure" is a restart, restore or upgrade of the database that an operator has requested.</item>
+/// </list>
 /// </remarks>
 internal sealed record CopyDetails
 {
@@ -70,7 +74,8 @@ internal sealed record CopyDetails
 }
 
 /// <summary>
-/// The new data that a restore or an upgrade creates. It counts as partial until the database record names it.
+/// The new data that a restore or an upgrade creates. The data counts as partial until the database's record in the
+/// replicated state names the new copy.
 /// </summary>
 /// <param name="Procedure">The id of the procedure that creates the data.</param>
 /// <param name="Id">The random id of the new copy (see <see cref="CopyName"/>). Zero until the data is whole.</param>

@@ -6,9 +6,15 @@ namespace Ocf.Resources;
 /// no acknowledged write is lost.
 /// </summary>
 /// <remarks>
-/// A copy is "incomplete" while a part of its data, such as a tablespace, is out of reach. It is "foreign" if it holds
-/// another database than the cluster's. A standby is "detached" while it may not connect to its upstream, and "frozen"
-/// once its WAL cannot grow any more.
+/// Terms:
+/// <list type="bullet">
+/// <item>WAL is PostgreSQL's write-ahead log. An LSN is a position in it, and each promotion starts a new timeline of
+/// it.</item>
+/// <item>A copy is "incomplete" while a part of its data, such as a tablespace, is out of reach.</item>
+/// <item>A copy is "foreign" if it holds another database than the cluster's.</item>
+/// <item>A standby is "detached" while it may not connect to its upstream, the server from which it replicates. It is
+/// "frozen" once its WAL cannot grow any more.</item>
+/// </list>
 /// <para>
 /// This folder holds the decisions about replicated databases. <c>CopyRules</c> chooses a <c>CopyStep</c> from the
 /// <c>LocalCopy</c> and the <c>DatabaseState</c>. <c>PrimaryRules</c>, <c>StandbyRules</c> and
@@ -36,13 +42,18 @@ internal static class CopyRules
         // While part of the data is missing, keep reporting the last position. The part may come back in an older
         // state, and only a comparison with that position would reveal the rollback.
         if (local.IsIncomplete && state.ReportOf(input.Self) is { Copy: var lastReport })
-            local = local with { System = lastReport.System, Id = lastReport.Id, Position = lastReport.Position,
-                Forks = lastReport.Forks };
+            local = local with
+            {
+                System = lastReport.System, Id = lastReport.Id, Position = lastReport.Position,
+                Forks = lastReport.Forks,
+            };
 
         // The keeper is about to start a stopped server with whole data, so report it as starting. It will replay WAL,
         // unless it was stopped cleanly as the primary and can resume that role.
         if (local is { Data: CopyData.Whole, Server: ServerState.Down } && !record.IsForeign(local))
             local = local with { Server = ServerState.Starting, IsReplaying = !local.CanResume };
+
+        // A primary that has been stalled for too long is reported as unable to flush its WAL.
         if (local.Server == ServerState.Primary && input.Details.StallDuration > PrimaryRules.SlowFlushThreshold)
             local = local with { CannotFlush = true };
         return new(input.Self, record.Election, local);
@@ -90,7 +101,8 @@ internal static class CopyRules
         if (local.IsIncomplete) return true;
         var details = input.Details;
 
-        // A standby that has a timeline's history but none of its WAL follows no other timeline until it restarts.
+        // A detached standby is stuck if it has stalled. It is also stuck if it has a timeline's history file but none
+        // of that timeline's WAL, because it then follows no other timeline until it restarts.
         return !details.IsAttached && (details.HasHistoryWithoutWal || IsStalled(details));
     }
 

@@ -12,7 +12,8 @@ namespace Ocf.Resources;
 /// <param name="Local">The local copy, observed after the state was read and after the last step ended.</param>
 /// <param name="Details">Further observations of the local copy, which are not published.</param>
 /// <param name="Attempt">
-/// Identifies the promotion, and is zero for a standby. Each promotion gets a new number, which the primary keeps.
+/// Identifies the promotion attempt; zero for a standby. Each attempt gets a new number, which stays the same after the
+/// copy has become the primary.
 /// </param>
 /// <param name="Age">The time since the promotion began or, on a primary, since the server became the primary.</param>
 internal sealed record CopyInput(
@@ -27,7 +28,7 @@ internal sealed record CopyInput(
     /// </summary>
     public bool IsElectionStalled { get; init; }
 
-    /// <summary>After this time the manager kills the promotion, and counts that as a failure.</summary>
+    /// <summary>After this time the resource manager kills the promotion, and counts that as a failure.</summary>
     public TimeSpan PromotionTimeout { get; init; } = TimeSpan.MaxValue;
 
     /// <summary>The node's wall clock, in microseconds since 1970. It dates restores, and decides nothing.</summary>
@@ -53,7 +54,8 @@ internal enum ResignReason
 /// <remarks>
 /// A standby's "upstream" is the server from which it gets WAL. Following one takes the steps <see cref="Follow"/>,
 /// <see cref="Check"/> if needed, and <see cref="Attach"/>. The "record" is the replicated
-/// <see cref="DatabaseRecord"/>. A "procedure" is an operator's restart, restore or upgrade.
+/// <see cref="DatabaseRecord"/>. A "procedure" is an operator's restart, restore or upgrade. A "job" is long-running
+/// background work on the data, such as a rewind. WAL is PostgreSQL's write-ahead log, and an LSN is a position in it.
 /// </remarks>
 internal abstract record CopyStep
 {
@@ -73,10 +75,15 @@ internal abstract record CopyStep
     /// <summary>Stops the server at once, without its help, and drops the upstream.</summary>
     public sealed record Kill : CopyStep;
 
-    /// <summary>Gives the copy another id, and leaves its data as it is.</summary>
+    /// <summary>
+    /// Gives the copy a new id, so that the record no longer relies on this copy for any write. The data is unchanged.
+    /// </summary>
     public sealed record Renew : CopyStep;
 
-    /// <summary>Chooses the upstream, and forgets obstacles and checks. The server is not attached yet.</summary>
+    /// <summary>
+    /// Chooses the upstream, and forgets the results of earlier <see cref="Check"/> and <see cref="Reject"/> steps. The
+    /// server does not stream yet.
+    /// </summary>
     /// <param name="Node">The upstream, which may itself be a standby.</param>
     public sealed record Follow(NodeId Node) : CopyStep;
 
@@ -95,7 +102,7 @@ internal abstract record CopyStep
         public FollowObstacle Obstacle => Fork is null ? FollowObstacle.WalMissing : FollowObstacle.Diverged;
     }
 
-    /// <summary>Drops the upstream, and cancels a job.</summary>
+    /// <summary>Drops the upstream, and cancels any running job.</summary>
     public sealed record Detach : CopyStep;
 
     /// <summary>
@@ -114,15 +121,18 @@ internal abstract record CopyStep
     public sealed record Copy(NodeId Node, bool IsFromBackup = false) : CopyStep;
 
     /// <summary>
-    /// Begins to fetch some of the WAL that the primary has removed. The job takes from the archive only files of that
-    /// primary's history, so the copy gets nothing that a stream would not have brought.
+    /// Starts a background job that fetches, from the WAL archive, some of the WAL that the primary has removed. It
+    /// fetches only files of that primary's history, so the copy gets nothing that streaming would not have brought.
     /// </summary>
     public sealed record Fetch(NodeId Node) : CopyStep;
 
     /// <summary>Checks in the background, without changing data, whether this node can run the procedure.</summary>
     public sealed record Examine(DatabaseProcedure Procedure) : CopyStep;
 
-    /// <summary>Begins the job that sets the data aside, and makes a <see cref="Replacement"/>.</summary>
+    /// <summary>
+    /// Starts a background job that sets the current data aside, and creates the procedure's new data, which is called
+    /// the <see cref="Replacement"/>.
+    /// </summary>
     public sealed record Replace(DatabaseProcedure Procedure) : CopyStep;
 
     /// <summary>Makes the replacement this node's copy.</summary>
@@ -138,7 +148,8 @@ internal abstract record CopyStep
     public sealed record Apply(SyncRule Rule) : CopyStep;
 
     /// <summary>
-    /// Promotes the server to exactly that timeline. Until it has loaded the rule, it acknowledges nothing.
+    /// Promotes the server to exactly the given timeline. The server acknowledges no write until it has loaded the
+    /// synchronous replication rule.
     /// </summary>
     public sealed record Promote(int Timeline, SyncRule Rule) : CopyStep;
 

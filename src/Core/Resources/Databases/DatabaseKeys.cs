@@ -6,9 +6,9 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Names and encodes a database's entries in the replicated state: one record, and one report for each node's copy.
-/// They are stored as attributes, so that the resource manager has their current values before it promotes a copy
-/// (paper 4.4.5).
+/// Names and encodes a database's entries in the replicated state. A database has one "record", which says which copies
+/// are current, and one "report" for each node, with the progress of that node's copy. The entries are stored as
+/// attributes, so that the resource manager has their current values before it promotes a copy (paper 4.4.5).
 /// </summary>
 internal static class DatabaseKeys
 {

@@ -28,14 +28,15 @@ internal enum DatabaseStage
     Standbys,
 
     /// <summary>
-    /// The primary gets no promotion score, so the manager demotes it. The stage ends when the next election is won.
+    /// The primary gets no promotion score, so the resource manager demotes it. The stage ends when a copy has won the
+    /// next election.
     /// </summary>
     Switching,
 
     /// <summary>An upgrade or its undo waits until the operator's command has configured the target version.</summary>
     Ready,
 
-    /// <summary>No copy gets a promotion score, so the manager demotes the primary before a restore.</summary>
+    /// <summary>No copy gets a promotion score, so the resource manager demotes the primary before a restore.</summary>
     Stopping,
 
     /// <summary>One node makes the new data. There is no primary, and no election.</summary>
@@ -147,11 +148,13 @@ internal sealed partial record DatabaseGoal(
 /// For a restore: the timeline that a keeper of release 0.4.0 replays. See <see cref="KnownWal"/>.
 /// </param>
 /// <param name="From">For an upgrade: the version and paths with which the database ran before.</param>
-/// <param name="Began">Microseconds since 1970, by the clock of the operator's machine.</param>
+/// <param name="Began">When it began, in microseconds since 1970 by the clock of the operator's machine.</param>
 /// <param name="Failure">
 /// Why the procedure has failed. A failed upgrade stays in its stage, because it cannot roll back by itself.
 /// </param>
-/// <param name="FormerEnd">For a restore: the position of the furthest copy after the primary had stopped.</param>
+/// <param name="FormerEnd">
+/// For a restore: where the previous data's WAL ended, on the most advanced copy, after the primary had stopped.
+/// </param>
 /// <param name="Watch">
 /// For a restore: whether the command that requested it may have missed its outcome. If so, a repeated command waits
 /// for this restore instead of starting another.
@@ -190,7 +193,8 @@ internal sealed partial record DatabaseProcedure(
 
 /// <summary>
 /// The database record from before an upgrade, saved for an undo. It still describes the old data, because that data
-/// has not been written since. The holders are the standbys that together have every acknowledged write.
+/// has not been written since. <c>Holders</c> are the standbys that together have every acknowledged write, and
+/// <c>System</c> is PostgreSQL's system identifier of the old data.
 /// </summary>
 /// <param name="Successor">The upgraded database's version and paths when an operator last began an undo.</param>
 [Wire, Since(FeatureLevel.DatabaseProcedures)]

@@ -48,6 +48,7 @@ internal sealed partial record SyncRule(bool IsAlone, [Max(SyncRule.MaxAwaited)]
 /// </param>
 /// <param name="Near">The asynchronous standbys that were within <c>max_lag</c> when the primary last checked.</param>
 /// <param name="Attempt">The id of the promotion attempt that opened the last election.</param>
+/// <param name="IsElecting">Whether an election of a primary has been opened, and has no winner yet.</param>
 /// <param name="Term">Counts the elections.</param>
 /// <param name="Forced">The node that an operator lets win the next election, even if writes may be lost.</param>
 /// <param name="ResumedAt">The LSN at which a primary last continued its timeline after a clean stop.</param>

@@ -7,8 +7,10 @@ namespace Ocf.Resources;
 /// election takes several cluster commits in a row, and slow disks can stretch each to many seconds.
 /// </summary>
 /// <remarks>
-/// An "attempt" is one promotion of this node's copy. It has a number, which is zero while no promotion runs, and an
-/// <c>Age</c>. It opens its election by committing its number to the database record: the "opening commit".
+/// An "attempt" is one try to promote this node's copy. <c>input.Attempt</c> is its number, or zero while no promotion
+/// runs, and <c>input.Age</c> is how long it has run. An attempt opens its election by committing its number to the
+/// database's record in the replicated state. That "opening commit" has completed once <c>Record.Attempt</c> shows the
+/// number, and its duration is this class's measure of how slow commits are.
 /// </remarks>
 internal sealed class ElectionStallDetector
 {
@@ -56,6 +58,8 @@ internal sealed class ElectionStallDetector
     private static ElectionProgress GetProgress(CopyInput input)
     {
         if (input.State is not { } state) return new ElectionProgress(input.Attempt);
+
+        // Until the opening commit completes, the record belongs to another election, whose progress does not count.
         var isOwnElection = state.Record.Attempt == input.Attempt;
         return isOwnElection
             ? new ElectionProgress(
@@ -64,8 +68,8 @@ internal sealed class ElectionStallDetector
     }
 
     /// <summary>
-    /// Measures how long the commit that opens an election takes. An attempt's commit may complete only during the next
-    /// attempt, which then shows how slow commits are.
+    /// Measures how long the opening commit takes. If commits are very slow, attempt 1 may be given up first, and its
+    /// commit completes only during attempt 2. That late commit is measured too.
     /// </summary>
     private void MeasureCommit(CopyInput input)
     {
@@ -80,6 +84,7 @@ internal sealed class ElectionStallDetector
             _previousAttempt = default;
         }
 
+        // The current attempt's commit has arrived, so neither attempt is waiting any more.
         if (committedAttempt == _currentAttempt.Attempt)
         {
             _lastCommitDuration = _currentAttempt.Waited;

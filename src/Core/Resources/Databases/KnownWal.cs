@@ -3,8 +3,9 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// The WAL history that a database restore replays, and the furthest position that the cluster knows that history to
-/// reach (paper 4.4.5). A restore that runs out of WAL before that position would lose commits, so it fails.
+/// The history of write-ahead log (WAL) that a PostgreSQL restore replays, and the furthest position that this history
+/// is known to reach (paper 4.4.5). A restore that runs out of WAL before that position would lose commits, so it
+/// fails.
 /// </summary>
 /// <param name="System">PostgreSQL's system identifier of the database.</param>
 /// <param name="End">
@@ -25,10 +26,13 @@ internal sealed record KnownWal(ulong System, WalPosition End, NodeId? Holder = 
         if (procedure.Goal.UndoesRestore && record.Restored is { } restored)
             return new KnownWal(restored.FormerSystem, restored.Procedure.FormerEnd, IsAbandoned: true);
 
-        // Left lists the timelines that earlier restores have abandoned, oldest first, and until when each was current.
+        // record.Left lists the timelines that earlier restores have abandoned, oldest first. Find the first that was
+        // still current at the time to which the database is restored.
         foreach (var abandoned in record.Left?.All ?? [])
             if (abandoned.Until > procedure.Goal.Time)
                 return new KnownWal(record.System, new(abandoned.Timeline, abandoned.End), IsAbandoned: true);
+
+        // FormerEnd is the position of the furthest copy after the primary was stopped for this restore.
         return FromFurthestCopy(state, procedure.FormerEnd, nodes);
     }
 
@@ -45,10 +49,11 @@ internal sealed record KnownWal(ulong System, WalPosition End, NodeId? Holder = 
 
     /// <summary>
     /// Returns the absent nodes whose copies may have acknowledged commits that the present copies lack. An absent
-    /// node's last report may be outdated, so while any is returned, no restore can claim to reach the latest state.
+    /// node's last report may be outdated, so a restore to the latest state is certain only if the result is empty.
     /// </summary>
     public static NodeSet FindAbsentCopiesPossiblyAhead(DatabaseState state, NodeSet nodes, NodeSet presentNodes)
     {
+        // A database that has no recorded primary has no acknowledged commits to look for.
         if (state.Record.Primary is null) return NodeSet.Empty;
         var presentHaveEveryCommit = Succession.FindMissingNodes(state, nodes, presentNodes).IsEmpty;
         if (presentHaveEveryCommit) return NodeSet.Empty;

@@ -97,14 +97,15 @@ internal readonly partial record struct WalStream(CopyName Copy, ulong Flushed, 
 /// The state of a node's database copy, as observed by its keeper, the process that manages it (paper 4.4.4).
 /// </summary>
 /// <param name="Streams">On a primary: the standbys that stream from it.</param>
-/// <param name="Id">See <see cref="CopyName"/>.</param>
+/// <param name="System">PostgreSQL's system identifier, which all copies of one database share.</param>
+/// <param name="Id">A random id of this copy's data, which changes when it is wiped, rewound or copied again.</param>
 /// <param name="NewestTimeline">The highest timeline for which the copy has a history file.</param>
 /// <param name="IsFinal">
 /// Whether the copy's WAL cannot grow: the server is down, or is a standby that may not connect to an upstream and has
 /// no WAL receiver. <c>Position</c> is then the end of the WAL on disk, replayed or not. Otherwise it may be too low.
 /// </param>
 /// <param name="Upstream">The node that the copy is set to follow, or from which its job reads.</param>
-/// <param name="Obstacle">Why the copy could not follow its last upstream. It is kept after a detach.</param>
+/// <param name="Obstacle">Why the copy could not follow its last upstream. It remains set after a detach.</param>
 /// <param name="Percent">The progress of the background job.</param>
 /// <param name="Fault">A description of the last error, for an operator.</param>
 /// <param name="Rule">On a primary: the synchronous replication rule that was applied last.</param>
@@ -112,7 +113,7 @@ internal readonly partial record struct WalStream(CopyName Copy, ulong Flushed, 
 /// A position that the primary reached after <c>Rule</c> took effect, so every write acknowledged under an earlier rule
 /// lies before it. Null until it is known.
 /// </param>
-/// <param name="IsReplaying">A promotion would have to wait for WAL that the standby has, and has not replayed.</param>
+/// <param name="IsReplaying">Whether a promotion would have to wait while the standby replays received WAL.</param>
 /// <param name="IsUnreachable">Whether the server listens on none of its node's addresses.</param>
 /// <param name="IsIncomplete">
 /// Whether a part of the data, such as a tablespace, is out of reach. The data counts as partial, but is not copied
@@ -124,15 +125,17 @@ internal readonly partial record struct WalStream(CopyName Copy, ulong Flushed, 
 /// Whether the server fails to load its settings. As a new primary, it would then acknowledge no commit.
 /// </param>
 /// <param name="Version">
-/// The major version of PostgreSQL; zero if the keeper is of a release without restarts, restores and upgrades.
+/// The major version of PostgreSQL; zero if the keeper is from an older release of Ocf, which does not report it.
 /// </param>
 /// <param name="StartedIn">
-/// The stage of a procedure during which the server was started, as a <see cref="DatabaseProcedure.Round"/>.
+/// Identifies the procedure (a planned restart, restore or upgrade) and its stage during which the server was started.
+/// See <see cref="DatabaseProcedure.Round"/>.
 /// </param>
 /// <param name="CanResume">
 /// True if the copy should restart directly as the primary: it was stopped cleanly as one, and a start as a standby
 /// would empty its unlogged tables or prevent a lowered server limit from taking effect.
 /// </param>
+/// <param name="Facts">Further details of the server, such as its logical slots and differing settings.</param>
 /// <param name="Level">The newest protocol level of the keeper; zero if its release lacks this field.</param>
 /// <param name="Origin">Where the data came from. It is reported only until the copy has run under the cluster.</param>
 /// <param name="Room">The free space on the fullest disk that holds a part of the data.</param>
@@ -162,16 +165,19 @@ internal sealed partial record LocalCopy(
 
     public static LocalCopy Empty { get; } = new(Streams: []);
 
-    /// <summary>Whether another copy can fetch WAL from this one, which requires a session.</summary>
+    /// <summary>Whether another copy can fetch WAL from this one, whose server must accept sessions for that.</summary>
     public bool IsSource => Server >= ServerState.Standby && !IsUnreachable;
 
+    /// <summary>The names of the first few logical replication slots that the server would have as primary.</summary>
     public IReadOnlyList<string> Slots => Facts?.Slots ?? [];
 
     public bool CannotFollow(NodeId node) => Upstream == node && Obstacle != FollowObstacle.None;
 }
 
 /// <summary>The last report that a keeper has published. It outlives the keeper.</summary>
-/// <param name="Election">The last election that the keeper knew of before it observed the copy.</param>
+/// <param name="Election">
+/// Identifies the last election of a primary that the keeper knew of before it observed the copy.
+/// </param>
 [Wire, Since(FeatureLevel.Databases)]
 internal sealed partial record CopyReport(NodeId Node, [Fixed64] ulong Election, LocalCopy Copy)
 {

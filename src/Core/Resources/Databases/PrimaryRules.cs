@@ -2,11 +2,16 @@ namespace Ocf.Resources;
 
 /// <summary>Decides the steps of a primary, mainly which standbys are synchronous (paper 4.4.4).</summary>
 /// <remarks>
-/// A "rule" names the standbys that a transaction waits for (<c>Awaited</c>), or says that the primary acknowledges it
-/// alone. The "holders" are the standbys that together have every acknowledged write. A rule changes in three steps:
-/// (1) The primary commits it to the replicated database record, and adds its standbys to the holders.
-/// (2) It applies the rule to its server, and notes the "barrier": a WAL position reached after the rule took effect.
-/// (3) Once a standby of the new rule has flushed up to the barrier, another commit removes the old holders.
+/// <para>
+/// A "rule" names the synchronous standbys, which a transaction waits for (<c>Awaited</c>), or says that the primary
+/// acknowledges it alone. The "holders" are the standbys that together have every acknowledged write.
+/// </para>
+/// <para>A rule changes in three steps, here from awaiting n2 to awaiting n3:</para>
+/// <list type="number">
+/// <item>The primary commits the rule to the replicated database record. The holders are now n2 and n3.</item>
+/// <item>It applies the rule to its server, and notes the "barrier": a WAL position reached after that.</item>
+/// <item>Once n3 has flushed up to the barrier, another commit leaves n3 as the only holder.</item>
+/// </list>
 /// </remarks>
 internal static class PrimaryRules
 {
@@ -24,6 +29,7 @@ internal static class PrimaryRules
     {
         var local = input.Local;
         var record = state.Record;
+        // Attempt identifies a promotion. If the record has another one, a different promotion has replaced this one.
         var isSuperseded = record.IsElecting || record.Attempt != input.Attempt;
         if (isSuperseded) return new CopyStep.Resign(ResignReason.Replaced);
 
@@ -34,6 +40,8 @@ internal static class PrimaryRules
             var mustResign = input.Details.StallDuration > FlushTimeout && CanOthersTakeOver(input, state);
             return mustResign ? new CopyStep.Resign(ResignReason.CannotFlush) : new CopyStep.Wait();
         }
+
+        // Step 2: apply the committed rule.
         if (local.Rule != record.Rule) return new CopyStep.Apply(record.Rule);
 
         WalStream[] streams =
@@ -55,16 +63,20 @@ internal static class PrimaryRules
         // In asynchronous mode, only the standbys within the allowed lag may replace this primary. Near lists them.
         var minLsnWithinLag = local.Position.Lsn - Math.Min(local.Position.Lsn, input.Settings.MaxLagBytes);
         var withinLag = streams.Where(each => each.Flushed >= minLsnWithinLag).Select(each => each.Copy).Distinct();
+
+        // Steps 1 and 3: commit the rule and its holders.
         var nextRecord = record with
         {
             Rule = rule,
             Holders = hasCaughtUp ? rule.Awaited : ExtendHolders(record.Holders, rule, IsUsable),
             Near = input.Settings.Mode == ReplicationMode.Async ? [.. withinLag] : [],
+            // An operator's choice of the next winner ends once there is a primary.
             Forced = null,
-            // NewSystem suspends archiving until the primary has checked that the archive belongs to this database.
+            // Zero resumes archiving, which waits until the primary has checked that the archive is this database's.
             NewSystem = record.HoldsArchiving && input.Details.OwnsArchive ? 0 : record.NewSystem,
         };
         if (nextRecord != record) return new CopyStep.Commit(nextRecord);
+        // Clients may be waiting while a new primary's standbys catch up, so look again soon.
         return new CopyStep.Wait(IsUrgent: !hasCaughtUp && input.Age < StandbyConnectGrace);
 
         bool MayBeSynchronous(CopyName copy) =>

@@ -8,7 +8,8 @@ namespace Ocf.Resources;
 /// </summary>
 /// <remarks>
 /// <para>
-/// Every procedure begins with the stage <c>Checking</c>, in which each node runs a check. A restart goes on with
+/// A procedure is a maintenance task on the whole database: a restart, an upgrade or a restore, for example. Every
+/// procedure begins with the stage <c>Checking</c>, in which each node runs a check. A restart goes on with
 /// <c>Standbys</c>, in which the standbys restart one by one, and <c>Switching</c>, in which the primary is demoted and
 /// an election is held. In the last stage, <c>Following</c>, the procedure waits until the standbys stream again.
 /// </para>
@@ -31,9 +32,12 @@ internal static class ProcedureRules
         var isWaitingForStandbys = procedure.Stage is DatabaseStage.Standbys or DatabaseStage.Following;
         if (!isWaitingForStandbys || state.ServingPrimary is null) return null;
 
-        // A standby restarts by stopping its server. The primary advances the stage once all standbys are ready.
+        // A standby restarts by stopping its server.
         if (input.Local.Server != ServerState.Primary)
             return IsNextToRestart(input, state, procedure) ? new CopyStep.Stop() : null;
+
+        // The primary advances the stage once all standbys are ready. If the procedure is for one PostgreSQL version,
+        // AppliesTo demands that the primary has that version.
         var isStageComplete =
             GetAwaitedNodes(state, input.Nodes, input.Members).IsEmpty && procedure.AppliesTo(input.Local);
         return isStageComplete
@@ -51,6 +55,7 @@ internal static class ProcedureRules
                     .Where(node => !state.IsStreamingTo(node) || NeedsRestart(state, procedure, node)),
             { Stage: DatabaseStage.Ready, Goal.Task: DatabaseTask.Upgrade } when state.Record.Primary is { } primary =>
                 NodeSet.Of(primary.Node),
+            // In these stages one node, which the procedure names, does the work.
             { Stage: DatabaseStage.Switching or DatabaseStage.Stopping or DatabaseStage.Working } procedure =>
                 NodeSet.Of(procedure.Node),
             _ => NodeSet.Empty,
@@ -100,13 +105,15 @@ internal static class ProcedureRules
     }
 
     /// <summary>
-    /// Returns the record once all standbys are ready. A primary that lowers a limit restarts in place, because a
-    /// promoted standby would keep the higher limit.
+    /// Returns the record with the stage that comes after <c>Standbys</c> or <c>Following</c>. It runs on the primary.
     /// </summary>
     private static DatabaseRecord AdvanceAfterStandbysAreReady(
         CopyInput input, DatabaseRecord record, DatabaseProcedure procedure)
     {
         if (procedure.Stage == DatabaseStage.Following) return record.WithStage(DatabaseStage.Done);
+
+        // A primary that lowers a limit names itself as the node to switch to, and so restarts in place. A promoted
+        // standby would keep the higher limit.
         if (input.Local.Facts is { LowersLimits: true })
             return record with { Procedure = procedure with { Stage = DatabaseStage.Switching, Node = input.Self } };
 

@@ -3,21 +3,27 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Decides the steps of a restore or an upgrade, which replace the data of a database (paper 4.4.4). One node creates
-/// the new data while no election can be won. That data does not count as a copy until a single commit names it as the
-/// last primary, so an interruption leaves either the old database or the new one. A normal election follows.
+/// Decides the steps of a restore or an upgrade, which replace the data of a database. One node creates the new data,
+/// the "replacement", while no election can be won. A single commit then names the replacement as the last primary, so
+/// an interruption leaves either the old database or the new one. A normal election follows.
 /// </summary>
 /// <remarks>
 /// <para>
-/// A restore leaves the stage <c>Stopping</c> once the primary has stopped, and an upgrade leaves <c>Ready</c> once the
-/// last primary's node runs the new version. The steps are then:
-/// (1) The node commits the stage <c>Working</c>, which freezes the standbys: they stop receiving WAL.
-/// (2) A background job sets the old data aside and creates the new data, the "replacement" (step <c>Replace</c>).
-/// (3) The node commits the stage <c>Following</c> with the replacement as the primary, or else commits a failure.
-/// (4) It makes the replacement its copy (<c>Adopt</c>), or deletes it and returns to the old data (<c>PutBack</c>).
+/// The database's record in the replicated state holds the procedure (the restore or upgrade) and its stage. A restore
+/// waits in the stage <c>Stopping</c> until the primary has stopped. An upgrade waits in <c>Ready</c> until the last
+/// primary's node runs the new version. The chosen node then goes through these steps:
 /// </para>
+/// <list type="number">
+/// <item>It commits the stage <c>Working</c>, which freezes the standbys: they stop receiving WAL.</item>
+/// <item>A background job sets the old data aside and creates the replacement (step <c>Replace</c>).</item>
+/// <item>It commits the stage <c>Following</c> with the replacement as the primary, or else commits a failure.</item>
+/// <item>
+/// After a success it makes the replacement its copy (step <c>Adopt</c>). After a failure it deletes the replacement
+/// and returns to the old data (step <c>PutBack</c>).
+/// </item>
+/// </list>
 /// <para>
-/// An undo creates no data. It commits the database record that the upgrade has saved in <c>Former</c>.
+/// The undo of an upgrade creates no data. It commits the database record that the upgrade has saved in <c>Former</c>.
 /// </para>
 /// </remarks>
 internal static class ReplacementRules
@@ -41,7 +47,8 @@ internal static class ReplacementRules
                 : null;
         if (local.Job is CopyJob.Restore or CopyJob.Upgrade)
         {
-            // Detaching cancels a job that the procedure no longer needs.
+            // A job is running. Wait for it if it belongs to the current procedure and stage, which Round identifies.
+            // Otherwise cancel the job, which the step Detach does.
             var isJobCurrent = ownProcedure is not null && ownProcedure.Round == input.Details.Work?.Round;
             return isJobCurrent ? new CopyStep.Wait() : new CopyStep.Detach();
         }
@@ -86,12 +93,13 @@ internal static class ReplacementRules
 
         CopyStep BeginRestore()
         {
-            // Record how far the old WAL reaches: the furthest of the published positions and this copy's current one.
+            // FormerEnd records how far the old WAL reaches. That is the furthest of the positions that the copies have
+            // published, and of this copy's current position.
             var stateWithOwnReport = state.With(new CopyReport(input.Self, record.Election, input.Local));
             var publishedEnd = KnownWal.FromFurthestCopy(state, minPosition: default, input.Nodes).End;
             var end = KnownWal.FromFurthestCopy(stateWithOwnReport, publishedEnd, input.Nodes).End;
-            if (procedure.Goal.Time != DatabaseGoal.Latest)
-                return EnterWorkingStage(procedure with { FormerEnd = end });
+            var restoresLatestState = procedure.Goal.Time == DatabaseGoal.Latest;
+            if (!restoresLatestState) return EnterWorkingStage(procedure with { FormerEnd = end });
 
             // A restore to the latest state must reach every commit. Unless this copy was the primary, it therefore
             // waits for the final positions of the other copies, whose nodes it stores in Unchecked.
@@ -162,8 +170,9 @@ internal static class ReplacementRules
         var next = WithNewPrimary(
             record, replacement.System, replacement.Timeline, new(input.Self, replacement.Id), holders: []);
 
-        // This is an upgrade if it has From, the previous version and paths. An upgrade saves the old record in Former
-        // for an undo, and forgets earlier restores. NewSystem suspends archiving until the archive has been checked.
+        // Only an upgrade has From, which is the previous version and its paths. An upgrade saves the old record in
+        // Former for an undo, and clears the traces of earlier restores (Left and Restored). Setting NewSystem suspends
+        // archiving until the archive has been checked.
         if (procedure.From is { } place && record.Primary is { } primary)
             return next with
             {
@@ -171,8 +180,9 @@ internal static class ReplacementRules
                 Left = null, Restored = null, NewSystem = replacement.System,
             };
 
-        // This is a restore. It adds the timeline that it abandons to the list Left, and describes itself in Restored.
-        // Left is cleared if the restored data is of another database.
+        // This is a restore. It appends the timeline that it abandons to Left, the list of abandoned timelines, and
+        // describes itself in Restored. Left is cleared if the restored data has another system identifier, and so
+        // comes from another database.
         var end = KnownWal.FromFurthestCopy(state, procedure.FormerEnd, input.Nodes).End;
         // The timeline is zero if no copy had data. The abandoned timeline is then the one found in the archive.
         var timeline = end.Timeline != 0 ? end.Timeline : replacement.Result?.Timeline ?? record.Timeline;
@@ -206,7 +216,10 @@ internal static class ReplacementRules
             : null;
     }
 
-    /// <summary>Returns the record in the stage <c>Following</c>, with the given copy as the last primary.</summary>
+    /// <summary>
+    /// Returns the record in the stage <c>Following</c>, with the given copy as the last primary. It also ends the
+    /// election, and resets the settings that belonged to the previous primary.
+    /// </summary>
     private static DatabaseRecord WithNewPrimary(
         DatabaseRecord record, ulong system, int timeline, CopyName primary, IReadOnlyList<CopyName> holders) =>
         record.WithStage(DatabaseStage.Following) with

@@ -14,7 +14,7 @@ internal enum RestoreTargetKind
     /// <summary>The restore ends at the last restore point with a name.</summary>
     RestorePoint,
 
-    /// <summary>Undoes the last restore: returns to the old data, which that restore moved to another folder.</summary>
+    /// <summary>Undoes the last restore, by returning to the old data that it moved to another folder.</summary>
     SetAside,
 }
 
@@ -32,8 +32,8 @@ internal sealed partial record RestoreTarget(
 }
 
 /// <summary>
-/// Whether the operator's command that requested a restore may have missed its outcome. If so, repeating the command
-/// waits for that restore and reports on it, instead of starting another.
+/// Whether the operator has learnt the outcome of a restore. If not, repeating the restore command waits for that
+/// restore and reports on it, instead of starting another.
 /// </summary>
 internal enum CommandWatch
 {
@@ -43,7 +43,7 @@ internal enum CommandWatch
     /// <summary>The command had <c>--no-wait</c>, so it returned before the outcome was known.</summary>
     Detached,
 
-    /// <summary>The command waits for the outcome, or was interrupted.</summary>
+    /// <summary>The command still waits for the outcome, or was interrupted while it waited.</summary>
     Waiting,
 }
 
@@ -61,8 +61,8 @@ internal sealed partial record RestoreResult(
     WalPosition End, int Timeline, long LastCommit = 0, WalPosition? EndOfWal = null);
 
 /// <summary>
-/// The last restore that has replaced the data. It stays in the database record during later procedures, so that a
-/// repeated command can report on it, and another command can undo it.
+/// The last restore that has replaced the data. It stays in the database's record during later restores and upgrades,
+/// so that a repeated command can report on it, and another command can undo it.
 /// </summary>
 /// <param name="Procedure">The restore's state at the moment when its data was committed.</param>
 /// <param name="FormerSystem">The system identifier of the data that it has replaced.</param>

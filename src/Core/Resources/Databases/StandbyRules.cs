@@ -7,9 +7,10 @@ namespace Ocf.Resources;
 /// election it freezes: it stops receiving WAL, so that the position that it reports is final.
 /// </summary>
 /// <remarks>
-/// A copy is "foreign" if it holds another database than the cluster's, by PostgreSQL's system identifier. The
-/// "holders" are the standbys that together have every acknowledged write. An operator may force a node
-/// (<c>Forced</c>), which may then win an election even if writes are lost.
+/// <c>input.Local</c> is this node's copy, and <c>record</c> is what the cluster has committed about the database.
+/// A copy is "foreign" if it holds another database than the cluster's, by PostgreSQL's system identifier. An operator
+/// may force a node (<c>Forced</c>), which may then win an election even if writes are lost. The step <c>Detach</c>
+/// cancels any job, and disconnects the copy from its upstream: the server that sends it the write-ahead log (WAL).
 /// </remarks>
 internal static class StandbyRules
 {
@@ -32,20 +33,23 @@ internal static class StandbyRules
         // A cleanly stopped primary stays down, because the manager may promote it again, and it could not resume after
         // a start as a standby. During another copy's election it must start, so that it can send its WAL.
         if (!record.IsElecting && MayResume(record, input)) return new CopyStep.Wait();
+
         // Freeze if there is no elected primary that this copy could follow: an election is open, none was ever won,
         // this node was the last primary, or this copy is foreign and was forced.
         if (record is not { IsElecting: false, Primary.Node: var primary } || primary == input.Self
             || record.IsForeign(local))
             return NextFreezeStep(local) ?? new CopyStep.Wait();
 
-        // Otherwise follow the primary: leave any other upstream, let a job finish, and start the server. Repairing and
-        // streaming must wait until the primary serves.
+        // Otherwise follow the primary. First leave any other upstream, and let a running job, such as a rewind, end.
         if (local.Upstream is { } upstream && upstream != primary) return new CopyStep.Detach();
         if (local.Job != CopyJob.None) return new CopyStep.Wait();
-        if (local is { Data: CopyData.Whole, Server: ServerState.Down } && !local.CannotFollow(primary))
-            return new CopyStep.Start();
+
+        var needsRepair = local.Data != CopyData.Whole || local.CannotFollow(primary);
+        if (!needsRepair && local.Server == ServerState.Down) return new CopyStep.Start();
+
+        // Repairing and streaming must wait until the primary serves.
         if (state.ServingPrimary is null) return new CopyStep.Wait();
-        if (local.Data != CopyData.Whole || local.CannotFollow(primary)) return NextRepairStep(input, record, primary);
+        if (needsRepair) return NextRepairStep(input, record, primary);
         return UpstreamRules.ChooseFollowStep(input, state, primary) ?? new CopyStep.Wait();
     }
 
@@ -65,8 +69,8 @@ internal static class StandbyRules
     }
 
     /// <summary>
-    /// Whether a copy is frozen: it acknowledges nothing to any primary, and its reported position covers all the WAL
-    /// that it has.
+    /// Whether a copy is frozen: it acknowledges nothing to any primary, and either it has no consistent data, or its
+    /// WAL cannot grow any more (<c>IsFinal</c>), so that its reported position is the end of that WAL.
     /// </summary>
     public static bool IsFrozen(LocalCopy local) => local is { Upstream: null, Job: CopyJob.None }
         && (local.Data != CopyData.Whole || local.IsFinal);
@@ -78,6 +82,7 @@ internal static class StandbyRules
     public static CopyStep? NextFreezeStep(LocalCopy local)
     {
         if (local.Upstream is not null || local.Job != CopyJob.None) return new CopyStep.Detach();
+        // A copy without consistent data cannot be started, and is frozen already.
         if (local.Data != CopyData.Whole) return null;
         if (local.Server == ServerState.Down) return new CopyStep.Start();
         return local is { IsFinal: true, IsReplaying: false } ? null : new CopyStep.Wait(IsUrgent: true);
@@ -99,9 +104,12 @@ internal static class StandbyRules
     /// <summary>Returns the step that rewinds or recopies a standby that cannot follow.</summary>
     private static CopyStep NextRepairStep(CopyInput input, DatabaseRecord record, NodeId primary)
     {
-        // A holder keeps its data until the primary has committed a record without it. The primary may just have died,
-        // and the holder may then have the only copy of an acknowledged write.
-        if (record.Holders.Contains(input.Name) || !input.Members.Contains(primary)) return new CopyStep.Wait();
+        // The holders are the standbys that together have every acknowledged write. A repair discards data, so a holder
+        // waits until the primary has committed a record that no longer lists it. The primary may just have died, and
+        // the holder may then have the only copy of an acknowledged write.
+        if (record.Holders.Contains(input.Name)) return new CopyStep.Wait();
+        if (!input.Members.Contains(primary)) return new CopyStep.Wait();
+
         var canRewind = input.Local is { Data: CopyData.Whole, Obstacle: FollowObstacle.Diverged }
             && !record.IsForeign(input.Local);
         if (!canRewind) return new CopyStep.Copy(primary, MayUseBackup(input, record));

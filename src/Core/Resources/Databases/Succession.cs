@@ -8,11 +8,18 @@ namespace Ocf.Resources;
 /// copies that have answered its election, as the proof that it may win.
 /// </summary>
 /// <remarks>
-/// The database record names the copies that have the acknowledged writes. The last <c>Primary</c> has all of them, and
-/// the <c>Holders</c> have all of them together. <c>Rule.Awaited</c> lists the synchronous standbys, and <c>Near</c>
-/// the asynchronous ones within the allowed lag. <c>Forced</c> is the node that an operator lets win even with a loss.
-/// Before the first election there is no primary, and the cluster "adopts" whatever data it finds. In the parameters,
-/// <c>nodes</c> are all nodes that may hold a copy, and <c>present</c> those that take part in the election.
+/// The database record (<c>state.Record</c>) is the cluster's stored knowledge of which copies have the acknowledged
+/// writes:
+/// - <c>Primary</c> is the last elected primary, which has all of them by itself.
+/// - <c>Holders</c> are copies that have all of them together.
+/// - <c>Rule.Awaited</c> are the synchronous standbys, and <c>Near</c> the asynchronous ones within the allowed lag.
+/// - <c>Forced</c> is the node that an operator lets win even with a loss.
+/// <para>
+/// Before the first election there is no primary, and the cluster "adopts" whatever data it finds. A candidate that
+/// lacks WAL (PostgreSQL's write-ahead log) fetches it from another copy, and declines its promotion if it cannot win.
+/// In the parameters, <c>nodes</c> are all nodes that may hold a copy, and <c>present</c> are the nodes that take part
+/// in the election.
+/// </para>
 /// </remarks>
 internal static class Succession
 {
@@ -39,10 +46,16 @@ internal static class Succession
     {
         var record = state.Record;
         if (record.Primary is not { } primary)
-            return nodes - present.Where(node => state.ReportOf(node) is not { Copy.IsIncomplete: true });
+        {
+            var presentWithCompleteData =
+                present.Where(node => state.ReportOf(node) is not { Copy.IsIncomplete: true });
+            return nodes - presentWithCompleteData;
+        }
+
         if (IsPresent(primary)) return NodeSet.Empty;
         var areHoldersPresent = record.Holders.Count > 0 && record.Holders.All(IsPresent);
         if (areHoldersPresent || record.Near.Any(IsPresent)) return NodeSet.Empty;
+        // Nothing proves that every write is present, so wait for the primary and the other absent copies.
         return record.Holders.Concat(record.Near).Where(each => !IsPresent(each))
             .Aggregate(NodeSet.Of(primary.Node), (missing, each) => missing + each.Node);
 
@@ -57,6 +70,7 @@ internal static class Succession
     {
         var copies = GetValidCopies(state, present);
         if (state.Record.Primary is not null) return copies.Any(each => each.Position.Timeline > state.Record.Timeline);
+        // System is PostgreSQL's system identifier, which all copies of one database share.
         var databaseCount = copies.Select(each => each.System).Distinct().Count();
         return databaseCount > 1;
     }
@@ -67,8 +81,9 @@ internal static class Succession
     /// </summary>
     public static NodeSet FindNodesWithFetchableWal(DatabaseState state, NodeSet present, NodeId node)
     {
-        // A position that is not final may be too low, so it rules out no copy.
+        // A position is final once the copy's WAL cannot grow. Until then it may be too low, so it rules out no copy.
         if (state.ReportOf(node) is not { Copy: { IsFinal: true } ownCopy }) return present;
+        // A source is a copy that accepts sessions. Rank orders positions by timeline, and then by LSN.
         var sources = GetValidCopies(state, present).Where(each => each.IsSource);
         var furthestFetchable = sources.Append(ownCopy).Max(each => each.Position.Rank);
         return present.Where(each => !IsUnfetchable(each));
@@ -98,15 +113,17 @@ internal static class Succession
         // A copy without data can win only if no present copy has any. It then creates the database.
         var isDataEligible =
             ownCopy.Data == CopyData.Whole || state.ReportsOf(present).All(report => report.Copy.Data == CopyData.None);
-        if (!isDataEligible || !nodes.Contains(node) || record.Procedure is { HoldsElections: true })
-            return Score.MinusInfinity;
+        if (!isDataEligible || !nodes.Contains(node)) return Score.MinusInfinity;
+        var areElectionsBlocked = record.Procedure is { HoldsElections: true };
+        if (areElectionsBlocked) return Score.MinusInfinity;
         if (record.Forced == node) return ForcedScore;
         if (!CanWinWithoutLoss(state, nodes, present, node)) return Score.MinusInfinity;
 
         var isBehind = GetValidCopies(state, present).Any(each => ownCopy.Position.IsBehind(each.Position));
         var name = new CopyName(node, ownCopy.Id);
-        // A copy that is behind must fetch WAL. It cannot if it has failed to follow its last upstream.
-        if (isBehind && ownCopy.Obstacle != FollowObstacle.None) return Score.MinusInfinity;
+        // A copy that is behind must fetch WAL. It cannot if it has failed to follow its last upstream server.
+        var hasFailedToFollow = ownCopy.Obstacle != FollowObstacle.None;
+        if (isBehind && hasFailedToFollow) return Score.MinusInfinity;
         if (!CanServe(ownCopy)) return LastResortScore;
         if (!record.IsElecting && IsDesignatedPrimary(record, node, ownCopy, isBehind)) return DesignatedScore;
 
@@ -136,6 +153,7 @@ internal static class Succession
     private static bool IsDesignatedPrimary(DatabaseRecord record, NodeId node, LocalCopy ownCopy, bool isBehind)
     {
         if (record.Procedure is { Stage: DatabaseStage.Switching } procedure) return procedure.Node == node;
+        // CanResume means that the copy was stopped cleanly as the primary, and should restart as one.
         var wasPrimary = ownCopy.CanResume || ownCopy.Origin == CopyOrigin.AdoptedPrimary;
         return record.Primary is null && wasPrimary && !isBehind;
     }
@@ -149,6 +167,7 @@ internal static class Succession
         && !IsAmbiguous(state, present)
         && !state.Record.IsForeign(state.ReportOf(node)?.Copy ?? LocalCopy.Empty);
 
+    /// <summary>Returns the copies on these nodes that have complete data of the cluster's own database.</summary>
     private static IEnumerable<LocalCopy> GetValidCopies(DatabaseState state, NodeSet nodes) =>
         state.ReportsOf(nodes).Where(each => state.HasCopy(each.Name)).Select(each => each.Copy);
 }

@@ -8,10 +8,17 @@ namespace Ocf.Resources;
 /// acknowledge commits that it lacks.
 /// </summary>
 /// <remarks>
-/// The upstream is the server from which the standby is to stream. The steps are: <c>Follow</c> chooses it,
-/// <c>Check</c> asks it in the background about its WAL, and then <c>Attach</c> lets the standby stream, or
-/// <c>Reject</c> notes that it cannot. The histories can be compared only while the standby is detached, because only
-/// then is its position "final": its WAL cannot grow.
+/// The upstream is the server from which the standby is to stream. A standby is attached while it is configured to
+/// stream. The steps are:
+/// <list type="number">
+/// <item><c>Follow</c> chooses the upstream.</item>
+/// <item><c>Check</c> asks the upstream, in the background, which WAL it has.</item>
+/// <item><c>Attach</c> lets the standby stream, or <c>Reject</c> notes that it cannot. If the primary has only removed
+/// WAL that the standby needs, <c>Fetch</c> gets that WAL from the archive.</item>
+/// <item><c>Detach</c> ends an attachment that has stayed idle, so that the upstream is checked again.</item>
+/// </list>
+/// The histories can be compared only while the standby is detached, because only then is its position "final": its WAL
+/// cannot grow.
 /// </remarks>
 internal static class UpstreamRules
 {
@@ -54,14 +61,16 @@ internal static class UpstreamRules
         if (!details.HasFailedToStream && primary?.Forks is { Ends: [.., var fork] } && fork == ownHistory.End)
             return new CopyStep.Attach();
 
+        // CheckedUpstream is the result of the last Check, or null if there is none.
         var step = details.CheckedUpstream is { } upstreamWal
             ? CompareHistories(ownHistory, upstreamWal, isPrimary: primary is not null)
             : null;
-        // If the primary has removed WAL that this copy needs, get it from the archive. Each job fetches only some WAL,
+
+        // A rejection without a fork means that this copy has not diverged, but the upstream lacks the WAL it needs.
+        var isWalMissing = step is CopyStep.Reject { Fork: null };
+        // Get that WAL from the archive. Each Fetch gets only some WAL, and the next waits until the replay has ended,
         // so a copy that is far behind does not fill its disk.
         var mayFetch = primary is not null && input.Settings.HasArchive && !details.HasFetchFailed;
-        // A rejection without a fork means that the copy has not diverged, but the upstream lacks the WAL.
-        var isWalMissing = step is CopyStep.Reject { Fork: null };
         if (isWalMissing && mayFetch)
             return local.IsReplaying ? null : new CopyStep.Fetch(upstream);
         if (step is not null) return step;
@@ -78,6 +87,7 @@ internal static class UpstreamRules
     private static CopyStep? CompareHistories(TimelineHistory ownHistory, UpstreamWal upstreamWal, bool isPrimary)
     {
         if (ownHistory.FindDivergenceFrom(upstreamWal.History) is not { } fork)
+            // The histories agree, so the standby can stream if the upstream still has the WAL segment that it needs.
             return upstreamWal.HasSegment ? new CopyStep.Attach() : new CopyStep.Reject(Fork: null);
 
         // This copy has WAL that the upstream does not show. A primary will never have it. A standby may just be

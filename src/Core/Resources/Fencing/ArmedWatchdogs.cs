@@ -12,23 +12,24 @@ namespace Ocf.Resources;
 /// </summary>
 /// <remarks>
 /// <para>
-/// The knowledge about one node is a <see cref="WatchdogFact"/>, and members exchange their facts in "notices". A fact
-/// holds the watchdog in this node's cluster file (<c>Configured</c>), the last incarnation that has reported
-/// (<c>Incarnation</c>), and what it reported (<c>Armed</c>). The default value of those settings means no watchdog.
+/// What is known about one node's watchdog is a <see cref="WatchdogFact"/>, and members exchange their facts in
+/// "notices". In a fact, <c>Configured</c> is the watchdog according to this node's cluster file. <c>Armed</c> is the
+/// watchdog that the node has reported, and <c>Incarnation</c> is the incarnation that made this report. For both
+/// watchdogs, <c>default</c> means none.
 /// </para>
 /// <para>
-/// An incarnation may be lost before it reports. That is harmless if its cluster file has the watchdog: the incarnation
-/// has started no resource without arming the watchdog, and has not stopped its predecessor's. So a report is needed
-/// only from an incarnation whose file may have had a different watchdog. Such an incarnation is "in doubt", and
-/// <see cref="WatchdogFact.Doubted"/> is the number of the last one. A member stores the doubt before it agrees to a
-/// view with that incarnation, or when its own file changes. Every later quorum includes a member that has stored it.
+/// Suppose that n2 is lost before it has reported. There are three cases:
 /// </para>
-/// <para>
-/// A member may agree to a view with a remote node that it does not hear, and would then notice no difference in their
-/// files. So an incarnation of a remote node is in doubt until some member has compared the watchdog in its heartbeats
-/// with the cluster file. <c>Seen</c> is the remote node's last incarnation that was in a view, and <c>Compared</c> is
-/// its last incarnation that was compared.
-/// </para>
+/// <list type="number">
+/// <item>n2 had the same watchdog in its cluster file as the members. No report is needed, because n2 starts no
+/// resource without arming that watchdog, and does not stop the watchdog of its previous incarnation.</item>
+/// <item>n2's file may have had another watchdog. That incarnation of n2 is "in doubt", and waiting for its watchdog
+/// does not fence it. <see cref="WatchdogFact.Doubted"/> is the last such incarnation. A member stores the doubt before
+/// it agrees to a view with that incarnation, or when its own file changes, so every later quorum knows of it.</item>
+/// <item>n2 is a remote node. A member may agree to a view with n2 without hearing it, and so miss a difference in
+/// their files. So n2 is in doubt until some member has compared the watchdog in n2's heartbeats with the cluster file.
+/// <c>Seen</c> is n2's last incarnation that was in a view, and <c>Compared</c> is the last one compared.</item>
+/// </list>
 /// </remarks>
 internal sealed class ArmedWatchdogs(FencingState state)
 {
@@ -114,9 +115,9 @@ internal sealed class ArmedWatchdogs(FencingState state)
     {
         if (!_facts.TryGetValue(peer.Node.Index, out var ownFact) || ownFact.Doubted >= peer.Incarnation) return;
 
-        // A premature heartbeat raises no doubt, because it cannot report a watchdog yet and establishes no contact.
-        // In other heartbeats, Watchdog is a key for the peer's watchdog settings, or zero if the peer reports none.
-        // There is no doubt if that key equals the one from this node's cluster file.
+        // There is no doubt in two cases. A new node whose protocol level is too low to report a watchdog (IsPremature)
+        // establishes no contact yet. Or the peer has the same watchdog as this node's cluster file: Watchdog is a key
+        // that stands for the peer's settings, or zero if the peer reports none.
         if (peer.IsPremature || (peer.Watchdog != 0 && peer.Watchdog == Cluster.GetWatchdogKey(peer.Node))) return;
         SetFact(ownFact with { Doubted = peer.Incarnation });
         PersistChangedFacts(effects);
@@ -186,6 +187,7 @@ internal sealed class ArmedWatchdogs(FencingState state)
             return $"the node has not reported that its watchdog is armed; {Remedy}";
         var hasArmedNothing = fact.Armed == default;
         if (hasArmedNothing) return $"the node has reported that it cannot arm its watchdog; {Remedy}";
+        // The node has armed a watchdog. That proves a reset only if it is of the device's kind: with or without pill.
         return fact.Armed.HasPill == device.IsPoisonPill
             ? null
             : $"the node has armed its watchdog {(fact.Armed.HasPill ? "with" : "without")} a poison pill; {Remedy}";

@@ -6,14 +6,15 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Tracks which nodes have ended their daemon and left resources running (paper 4.4.3). Such a node is not off, and no
-/// watchdog resets it. It stops its watchdog only once a majority has stored that it detaches, so that every later
-/// quorum knows.
+/// watchdog resets it. A node stops its watchdog only once a majority has stored that it detaches, so that no later
+/// quorum wrongly assumes that the watchdog has reset the node.
 /// </summary>
 /// <remarks>
 /// <para>
 /// A node detaches in three steps. It sends <see cref="DetachAnnounced"/> to the nodes of its view, with the states of
-/// its resources. Each stores a "detach fact" and replies with <see cref="DetachStored"/>. When all members have
-/// replied, the node raises <see cref="DetachRecorded"/>. Members also pass the facts on in their fencing "notices".
+/// its resources. Each receiver stores a "detach fact" (which incarnation of which node has detached) and replies with
+/// <see cref="DetachStored"/>. When all members have replied, the node raises <see cref="DetachRecorded"/>. Members
+/// also pass the facts on in their "notices", the messages in which they share what they know about fencing.
 /// </para>
 /// <para>
 /// The fact stays valid when a later incarnation of the node joins, because that incarnation may die before its
@@ -45,7 +46,10 @@ internal sealed class Detachments(FencingState state)
     public IReadOnlyList<DetachFact> Facts =>
         _records.Count == 0 ? [] : [.. _records.Values.Select(each => each.Fact)];
 
-    /// <summary>The detached nodes outside the view; the same object while nothing changes.</summary>
+    /// <summary>
+    /// The detached nodes that are outside the view and not known off, with the records that still describe their
+    /// resources. Returns the same object while nothing changes.
+    /// </summary>
     public DetachedNodes Detached
     {
         get
@@ -57,12 +61,14 @@ internal sealed class Detachments(FencingState state)
             {
                 var (node, incarnation, isDetached) = record.Fact;
                 if (!isDetached || view.Contains(node) || !Cluster.AllNodes.Contains(node)) continue;
-                // An off fact covers the incarnation that it names (Life), and all earlier ones.
+                // Skip a node whose detached incarnation has been switched off since. An off fact records that the
+                // incarnation that it names (Life), and all earlier ones, have ended.
                 var hasEnded = state.OffFacts.Any(each => each.Node == node && each.Life >= incarnation);
                 if (hasEnded) continue;
                 nodes += node;
                 // The record's resource states hold only if the node has not started again since.
-                if (incarnation >= view.LastLifeOf(node)) currentRecords.Add(record);
+                var isLatestIncarnation = incarnation >= view.LastLifeOf(node);
+                if (isLatestIncarnation) currentRecords.Add(record);
             }
 
             nodes -= state.KnownOff;
@@ -74,15 +80,16 @@ internal sealed class Detachments(FencingState state)
     }
 
     /// <summary>
-    /// The detached nodes whose daemon has ended. Quorum, the log and locks treat them like nodes that have left. In a
-    /// two-node cluster, the peer may have restarted and run alone since, so each node may have stored that the other
-    /// detached. There a fact counts only until this node restarts, and only if it received the announcement itself.
+    /// The detached nodes that are not known to have started a daemon again. Quorum, the log and locks treat them like
+    /// nodes that have left.
     /// </summary>
     public NodeSet EndedDaemons
     {
         get
         {
             var nodes = Detached.Records.Aggregate(NodeSet.Empty, (all, each) => all + each.Fact.Node);
+            // In a two-node cluster, the peer may have restarted and run alone since it detached, so each node may have
+            // stored that the other detached. There a fact counts only if this incarnation received the announcement.
             return PairRules.MayPeerHaveRunAlone(Cluster) ? nodes & _announcedDirectly : nodes;
         }
     }
@@ -173,19 +180,20 @@ internal sealed class Detachments(FencingState state)
         var members = view.Nodes - view.Remotes;
         if (!_acknowledgements.By.Contains(members + state.Self)) return;
 
-        // Every later quorum must include a node that has stored the announcement. Having quorum now is not enough:
-        // exactly half of the nodes may have it, and it could later pass to the other half.
+        // Every later quorum must include a node that has stored the announcement. Having quorum now is not enough: a
+        // view with exactly half of the votes may have quorum, and the other half could get quorum later.
         var isKnownToLaterQuorums = state.IsQuorate && OverlapsLaterQuorums(view, members);
         effects.Raise(new DetachRecorded(view.Id, isKnownToLaterQuorums));
     }
 
     /// <summary>
-    /// Whether every later quorum includes one of the members of this quorate view. If no quorum rules are available,
-    /// assume that it does, unless a single member has quorum without a majority, as one node of a pair may.
+    /// Whether every later quorum includes one of the members of this quorate view.
     /// </summary>
     private bool OverlapsLaterQuorums(View view, NodeSet members)
     {
         if (ViewQuorum.ForView(view, Cluster) is { } quorum) return quorum.OverlapsAllLaterQuorums;
+        // No quorum rules are available for the view. Assume an overlap, unless a single member has quorum without a
+        // majority, as one node of a two-node cluster may.
         return members.Count > 1 || new Votes(Cluster.Nodes).IsMajority(members);
     }
 
@@ -207,12 +215,14 @@ internal sealed class Detachments(FencingState state)
         effects.Raise(new Reattached());
     }
 
+    /// <summary>Stores a fact on disk, unless the same record or a newer fact is stored already.</summary>
     private void StoreFact(DetachFact fact, IReadOnlyList<InstanceState> instances, Effects effects)
     {
         var record = new DetachRecord(fact, instances);
         if (_records.TryGetValue(fact.Node.Index, out var storedRecord)
             && (storedRecord == record || fact.IsOlderThan(storedRecord.Fact)))
             return;
+        // The new fact may come from another member. If it was announced directly, OnAnnounced adds the node again.
         _announcedDirectly -= fact.Node;
         _records[fact.Node.Index] = record;
         effects.Write(record);

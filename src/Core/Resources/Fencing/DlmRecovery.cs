@@ -16,6 +16,7 @@ internal static class DlmRecovery
     {
         var cluster = state.Configuration;
         var refusal = FindRefusal(state);
+        // Without a view nothing is known yet. The response then allows no recovery, and the client asks again.
         if (refusal is not null || state.View is not { } view) return new DlmRecoveryTold(refusal ?? "");
 
         // The response always says whether every node is accounted for: in the view, or known off.
@@ -26,15 +27,16 @@ internal static class DlmRecovery
         var nodeIndex = request.Number;
         if (MayRecoverLocks(nodeIndex, request.Incarnation, state)) return response with { MayRecover = true };
 
-        // The resource manager fences a lost node, with its delays and limits. It has no reason to fence a member, so
-        // that is requested here.
+        // The locks may not be recovered yet. If the node is lost, the resource manager fences it anyway. But if the
+        // node is still a member, the resource manager has no reason to, so the fencing is requested here.
         var matchingMembers = (view.Nodes - state.Self).Where(node => (ulong)node.Index == nodeIndex);
         if (matchingMembers.IsEmpty) return response;
         var target = matchingMembers.Lowest;
         var incarnation = view.IncarnationOf(target);
 
-        // The client must name the incarnation to fence, so that a repeated request spares a later one. It learns the
-        // member's current incarnation from the response's Member, and sends zero to request no fencing.
+        // The client must name the incarnation to fence, so that a repeated request cannot hit a node that has
+        // restarted since. The client learns the member's current incarnation from the Member field of an earlier
+        // response. It sends zero to request no fencing.
         var incarnationToFence = request.Fence;
         var mayFence =
             state.IsQuorate && !cluster.Properties.MaintenanceMode && view.Level >= FeatureLevel.FenceCommands;

@@ -41,23 +41,28 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
     /// Whether the current try switches the target's power off, and so ends whichever incarnation is running.
     /// </summary>
     /// <remarks>
-    /// False for a watchdog, which spares a member. False for kdump, which only listens
-    /// (scenario <c>a-restarted-node-joins-while-kdump-waits-for-it</c>). False for a storage fence, so that a
-    /// restarted target may join: the confirmation covers the new incarnation only if it is a member, and otherwise
-    /// each new incarnation would be fenced again (scenario
-    /// <c>a-node-that-cannot-stop-a-resource-keeps-no-storage</c>).
+    /// False for these kinds of fencing:
+    /// <list type="bullet">
+    /// <item>A watchdog, which does not reset a node that has become a member again.</item>
+    /// <item>Kdump, which only waits for a message from the crashed node
+    /// (scenario <c>a-restarted-node-joins-while-kdump-waits-for-it</c>).</item>
+    /// <item>A storage fence. A restarted target must be allowed to join, because the fence's confirmation covers the
+    /// new incarnation only if that is a member. Otherwise each new incarnation would be fenced again
+    /// (scenario <c>a-node-that-cannot-stop-a-resource-keeps-no-storage</c>).</item>
+    /// </list>
     /// </remarks>
     public bool CutsPower { get; set; }
 
     /// <summary>Whether the target was prevented from joining during the current try.</summary>
     public bool WasTargetKeptOut { get; set; }
 
-    /// <summary>The random number for <c>delay-max</c>.</summary>
+    /// <summary>The random number that picks the fencing delay, up to a device's <c>delay-max</c> setting.</summary>
     public ushort DelayRandom { get; init; }
 
     /// <summary>
-    /// Derives a pseudo-random number from the clock and the node number, because Core has no random source. Both
-    /// inputs differ between two racing nodes, and the finalizer of SplitMix64 spreads any difference over all bits.
+    /// Derives a pseudo-random number from the clock and the node number, because protocol code has no random source.
+    /// Both inputs differ between two nodes that race to fence each other. The constants are those of the SplitMix64
+    /// generator, whose final mixing step spreads any difference over all bits.
     /// </summary>
     public static ushort DeriveRandom(Instant now, NodeId self)
     {
@@ -72,8 +77,9 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
 
     /// <summary>
     /// Returns how long to wait before the next try: the amount by which that try's level has a longer delay than all
-    /// levels before it. Delays decide which of two nodes fences the other first. That race may be decided at a later
-    /// level, for example after kdump (scenario <c>a-delay-on-the-second-level-decides-the-race</c>).
+    /// levels before it. For example, levels with delays of 2 s and 5 s wait 2 s, and then 3 s more. Delays decide
+    /// which of two nodes fences the other first. That race may be decided at a later level, for example after kdump
+    /// (scenario <c>a-delay-on-the-second-level-decides-the-race</c>).
     /// </summary>
     public TimeSpan GetNextTryDelay(IReadOnlyList<FencingLevel> levels, NodeId self)
     {
@@ -114,8 +120,9 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
 
         // Return the candidate at that position. Members with a failed check come last, and the coordinator is first
         // within its group.
-        foreach (var preferenceGroup in (ReadOnlySpan<NodeSet>)[candidates - membersWithFailedCheck,
-            candidates & membersWithFailedCheck])
+        ReadOnlySpan<NodeSet> preferenceGroups =
+            [candidates - membersWithFailedCheck, candidates & membersWithFailedCheck];
+        foreach (var preferenceGroup in preferenceGroups)
         {
             if (preferenceGroup.Contains(coordinator))
             {

@@ -11,11 +11,18 @@ namespace Ocf.Resources;
 /// </summary>
 /// <remarks>
 /// An "attempt" is the whole effort against one target, and a "try" is one request within it. Each try uses one
-/// "level", a set of devices that fence the target together. The steps are: <c>Reconcile</c> creates the attempt,
-/// <c>StartTry</c> sends a request, and <c>EndTry</c> ends the attempt or schedules the next try. The attempt gets a
-/// new id at each step, so that outdated timers and replies do not match. While its power is being cut, a target is
-/// "barred" from joining the view. It is "kept out" if it actually tried to join during that time.
-/// <c>Timing.Patience</c> is the time that a node needs to regain contact with all members, a little over two tokens.
+/// "level", a set of devices that fence the target together.
+/// <list type="number">
+/// <item><see cref="Reconcile"/> creates an attempt for each target that the resource manager or a fence command
+/// names.</item>
+/// <item><see cref="StartTry"/> sends the request to the executing member.</item>
+/// <item><see cref="EndTry"/> ends the attempt if the target is confirmed off, or else schedules the next try.</item>
+/// </list>
+/// The attempt gets a new id at each step, so that outdated timers and replies do not match it.
+/// <para>
+/// While its power is being cut, a target is "barred" from joining the view. It is "kept out" if it actually tried to
+/// join during that time. If the try fails, such a target gets time to join before the next try.
+/// </para>
 /// </remarks>
 internal sealed class FenceAttempts(
     FencingState state, FenceLoopDetector loopDetector, ClusterConfiguration configuration)
@@ -33,7 +40,7 @@ internal sealed class FenceAttempts(
     private FenceOrdered?[] _commands = new FenceOrdered?[configuration.Nodes.Count];
     private Instant[] _commandReceivedAt = new Instant[configuration.Nodes.Count];
 
-    // By target node: until when a node that was kept out of the view may join before it is fenced again.
+    // By target node: the end of the time that a kept-out node gets to join before it is fenced again.
     private Instant?[] _joinDeadlines = new Instant?[configuration.Nodes.Count];
 
     // By device: the members whose last check of the device failed.
@@ -49,8 +56,8 @@ internal sealed class FenceAttempts(
     // The nodes that were last reported as barred from joining.
     private NodeSet _lastBarred;
 
-    // The nodes whose last fence command came from themselves. Only an agent issues such a command, and it may do so
-    // again after each boot.
+    // The nodes whose last fence command came from the target itself. Such a command is from a resource agent, and not
+    // from an operator, and the agent may repeat it after each boot.
     private NodeSet _selfRequested;
 
     /// <summary>The nodes that the resource manager wants fenced.</summary>
@@ -72,6 +79,9 @@ internal sealed class FenceAttempts(
     public ImpairedFencingDelay ImpairedDelay { get; } = new(state);
 
     public IEnumerable<FenceAttempt> ActiveAttempts => _attempts.OfType<FenceAttempt>();
+
+    /// <summary>The time that a node needs to regain contact with all members: a little over two tokens.</summary>
+    private TimeSpan ReconnectTime => configuration.Timing.Patience;
 
     public void Start(ulong incarnation)
     {
@@ -142,7 +152,8 @@ internal sealed class FenceAttempts(
         Invariant.That(state.IsQuorate);
         _commands[command.Target.Index] = command;
         _commandReceivedAt[command.Target.Index] = now;
-        _selfRequested = from == command.Target ? _selfRequested + from : _selfRequested - command.Target;
+        if (from == command.Target) _selfRequested += from;
+        else _selfRequested -= command.Target;
         Reconcile(now, effects);
     }
 
@@ -177,7 +188,8 @@ internal sealed class FenceAttempts(
     {
         var isCommandRetry =
             FindCommand(due.Target) is not null && FindCurrentAttempt(due.Target, due.Id) is { TryNumber: > 0 };
-        if (isCommandRetry && now - _commandReceivedAt[due.Target.Index] > configuration.Timing.Patience)
+        var hasCommandExpired = isCommandRetry && now - _commandReceivedAt[due.Target.Index] > ReconnectTime;
+        if (hasCommandExpired)
         {
             _commands[due.Target.Index] = null;
             Reconcile(now, effects);
@@ -187,8 +199,8 @@ internal sealed class FenceAttempts(
     }
 
     /// <summary>
-    /// Retries the failed attempts without waiting for their backoff. The delay that decides a fence race still
-    /// applies, and so does the time that a node is given to join.
+    /// Retries the failed attempts without waiting for their backoff. Two waits still apply: the delay that keeps two
+    /// partitions from fencing each other at the same moment, and the time that a kept-out node gets to join.
     /// </summary>
     public void SkipBackoff(Instant now, Effects effects)
     {
@@ -248,16 +260,17 @@ internal sealed class FenceAttempts(
                 pending += attempt.Target;
 
         // The standings say which nodes outside the view are off, were fenced, or have detached and ended their daemon.
+        // Unsteady nodes were fenced too often lately. Fenced members are in the view, but cut off from their storage.
         var standings = state.Standings;
         Invariant.That(!standings.WithoutDaemon.Overlaps(state.View.Nodes));
         Invariant.That(standings.View.CompareTo(LastReportedState.View) >= 0);
         var detached = state.Detachments.Detached;
         var fencedMembers = state.FencedMembers;
         var haveStandingsChanged = LastReportedState.Standings != standings || LastReportedState.Detached != detached;
-        var areOtherFieldsUnchanged =
-            LastReportedState.Pending == pending && LastReportedState.Unsteady == loopDetector.Unsteady
-            && LastReportedState.Members == fencedMembers;
-        if (!haveStandingsChanged && areOtherFieldsUnchanged) return;
+        var haveOtherFieldsChanged =
+            LastReportedState.Pending != pending || LastReportedState.Unsteady != loopDetector.Unsteady
+            || LastReportedState.Members != fencedMembers;
+        if (!haveStandingsChanged && !haveOtherFieldsChanged) return;
         LastReportedState = new FencingChanged(standings.View, standings.Off, pending)
         {
             Fenced = standings.Fenced, Ended = standings.Ended, Unsteady = loopDetector.Unsteady, Detached = detached,
@@ -265,7 +278,7 @@ internal sealed class FenceAttempts(
         };
         effects.Raise(LastReportedState);
 
-        // Membership and quorum need only the standings of the configured nodes.
+        // The remaining events are for membership and quorum. They need only the standings, without remote nodes.
         if (!haveStandingsChanged) return;
         var members = configuration.MemberNodes;
         if (PairRules.FencedNodeKeepsQuorum(configuration)) effects.Raise(new PeersFenced(standings.Fenced & members));
@@ -384,12 +397,16 @@ internal sealed class FenceAttempts(
 
         Invariant.That(executor != attempt.Target && view.Contains(executor));
         attempt.IsExecuting = true;
+        // Only a real power switch cuts the power. A watchdog, a kdump device or a fabric switch does not.
         attempt.CutsPower =
             level.Switches.Any(each => each is { IsWatchdog: false, IsKdump: false, LeavesPower: false });
         effects.Raise(new FenceBegun(attempt.Target, attempt.Executor, level.Id, attempt.TryNumber));
+
+        // The executor may leave a repeatedly fenced node powered off, unless an operator has ordered this fencing.
+        var mayLeaveOff = view.Level >= FeatureLevel.RebootLimits && !IsOperatorCommand(attempt.Target);
         var request = new FenceExecute(
             view.Id, attempt.Id, attempt.Target, attempt.Incarnation, level.Id, attempt.TryNumber, attempt.Reason,
-            MayLeaveOff: view.Level >= FeatureLevel.RebootLimits && !IsOperatorCommand(attempt.Target));
+            MayLeaveOff: mayLeaveOff);
         effects.Send(executor, request, staleAfter: configuration.Timing.Heartbeat);
         var replyTimeout = level.AttemptTimeout + configuration.Timing.Token;
         effects.After(replyTimeout, new FenceOverdue(attempt.Target, attempt.Id));
@@ -410,8 +427,7 @@ internal sealed class FenceAttempts(
         var level = attempt.ChooseLevel(configuration.LevelsOf(attempt.Target))?.Id ?? "";
         var entry = new FenceEntry(
             attempt.Target, state.Self, attempt.Executor, level, attempt.TryNumber, outcome, now - attempt.StartedAt,
-            text,
-            attempt.Reason, repliedAt, attempt.Id);
+            text, attempt.Reason, repliedAt, attempt.Id);
         FenceHistoryWriter.SendToBacklog(entry, state.View, state.Self, effects);
         if (outcome == FenceOutcome.Confirmed)
         {
@@ -423,10 +439,10 @@ internal sealed class FenceAttempts(
         attempt.Id = AllocateId();
         // A node that was kept out gets time to join before the next try, even if that try belongs to a new attempt
         // (scenario `a-kept-out-node-has-its-time-to-join-also-after-another-view`).
-        if (attempt.WasTargetKeptOut) _joinDeadlines[attempt.Target.Index] = now + configuration.Timing.Patience;
+        if (attempt.WasTargetKeptOut) _joinDeadlines[attempt.Target.Index] = now + ReconnectTime;
         var pause =
             GetBackoff(attempt.TryNumber) + attempt.GetNextTryDelay(configuration.LevelsOf(attempt.Target), state.Self);
-        if (attempt.WasTargetKeptOut && pause < configuration.Timing.Patience) pause = configuration.Timing.Patience;
+        if (attempt.WasTargetKeptOut && pause < ReconnectTime) pause = ReconnectTime;
         attempt.WasTargetKeptOut = false;
         effects.After(pause, new FenceDue(attempt.Target, attempt.Id));
     }

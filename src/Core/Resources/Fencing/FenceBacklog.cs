@@ -29,6 +29,7 @@ internal sealed class FenceBacklog
         var record = new FenceHistoryRecord(_lastSequence, entry);
         _records.Add(record);
         effects.Write(record);
+        // Drop everything except the newest Capacity entries.
         if (_records.Count > Capacity) DropUpTo(_records[^(Capacity + 1)].Sequence, effects);
         Invariant.That(_records.Count <= Capacity && _records[^1].Sequence == _lastSequence);
     }

@@ -71,6 +71,7 @@ internal sealed class FenceExecution(
         var activeTry = new ActiveTry(request, coordinator, level, now);
         if (level is null || _pendingCalls.Count + level.Devices.Count > MaxCalls)
             return activeTry.CreateResult(now, FenceOutcome.Failed, "this node cannot use that fencing device");
+        // Refuse a level that the configuration shows to be unable to fence the target.
         if ((configuration.WhyNoReset(level) ?? AgentScopes.ExplainInsufficientLevel(configuration, level)) is { } why)
             return activeTry.CreateResult(now, FenceOutcome.Failed, why);
         if (level.Devices.Any(device => device.IsWatchdog) && detachments.Detached.Nodes.Contains(request.Target))
@@ -234,6 +235,7 @@ internal sealed class FenceExecution(
         var queriesEverySwitch =
             activeTry.PendingSwitches.Count(device => !device.IsWatchdog) == activeTry.Level?.Switches.Count;
         if (queriesEverySwitch)
+            // Life is the incarnation that the confirmation will name.
             activeTry.Request = request with { Life = Math.Max(request.Life, view?.LastLifeOf(request.Target) ?? 0) };
         CallDevices(activeTry, PowerAction.Status, effects);
         return null;
@@ -258,8 +260,8 @@ internal sealed class FenceExecution(
     /// <summary>
     /// Handles one step of the wait for the watchdog to reset a node whose lease no member renews any more. The wait is
     /// counted in short steps, so that a briefly wrong clock cannot shorten it. Steps count only once all members have
-    /// sent their fencing notice for the view, and the count restarts in each view. The wait also ends if the members
-    /// have counted the node's absence for long enough, across views.
+    /// sent their fencing notice, the message in which each shares what it knows about fencing in a new view. The wait
+    /// also ends if the members have counted the node's absence for long enough, across views.
     /// </summary>
     public FenceResult? OnResetDue(Instant now, ResetDue due, FencingState state, Effects effects)
     {
@@ -275,12 +277,14 @@ internal sealed class FenceExecution(
         {
             if (view.Level >= FeatureLevel.WatchdogLeases)
                 effects.Send(request.Target, new ResetYourself(view.Id, view.IncarnationOf(request.Target)));
+            // The reset may never be confirmed, so record the request for the detection of fencing loops.
             if (request.MayLeaveOff) rebootLimit.OnResetRequested(request.Target, view.IncarnationOf(request.Target));
             return CompleteWait(PowerOutcome.Failed, "it is a member, and is told to reset itself");
         }
 
         if (detachments.Detached.Nodes.Contains(request.Target))
             return CompleteWait(PowerOutcome.Failed, WatchdogStoppedReason);
+        // The count restarts if the view has changed since the previous step.
         var stepsLeft = view.Id == call.ActiveTry.View ? due.Steps : WatchdogWaitSteps;
         call.ActiveTry.View = view.Id;
         var times = state.Watchdogs.GetWatchdogTimes(request.Target, call.Device);

@@ -9,11 +9,12 @@ namespace Ocf.Resources;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class FenceHistory
 {
-    /// <summary>The most attempts that a status lists.</summary>
+    /// <summary>The most attempts that a status lists, which is as many as the fencing topic always keeps.</summary>
     public const int Shown = LastingEvent.Kept;
 
     /// <summary>
-    /// Returns the attempts in the replicated state, followed by those still in this node's backlog; oldest first.
+    /// Returns the most recent attempts, oldest first: those committed to the replicated state, followed by those in
+    /// this node's backlog, which wait to be committed.
     /// </summary>
     public static IReadOnlyList<FenceLine> Of(Stack stack)
     {
@@ -39,9 +40,9 @@ public static class FenceHistory
     /// </summary>
     internal static FenceLine[] ParseLine(string line)
     {
-        // FenceHistoryWriter writes the line as eight NAME=value fields, followed by two with quoted texts. Names
-        // contain no spaces, and texts contain no quotes. The fields and their indexes in `values` are:
-        // 0 at, 1 target, 2 outcome, 3 by, 4 device, 5 attempt, 6 ms, 7 coordinator, 8 the empty rest of "text=".
+        // FenceHistoryWriter writes the line in this form. Names contain no spaces, and texts contain no quotes.
+        //   at=… target=… outcome=… by=… device=… attempt=… ms=… coordinator=… text="…" why="…"
+        //   0    1        2         3    4        5         6    7             8        (index in `values`)
         // Splitting at the quotes gives five parts, of which parts[1] is the text and parts[3] is the reason.
         const int partCount = 5, fieldsBeforeFirstQuote = 9;
         var parts = line.Split('"');

@@ -21,8 +21,9 @@ internal static class FenceHistoryWriter
         Invariant.That(view.Contains(self));
         if (view.Level < FeatureLevel.ReplicatedState)
         {
-            // Protocol level 1 has no replicated state, so every member keeps the entry and submits it later. That
-            // level cannot carry the id, so clear the id here too: all members must submit identical entries.
+            // Protocol level 1 has no replicated state, so every member keeps the entry and submits it later. All of
+            // them must submit identical entries. Messages of level 1 drop the entry's id, so clear it in the copy for
+            // this node too.
             effects.Send(view.Nodes, new FenceReport(entry with { Id = 0 }));
             return;
         }
@@ -39,10 +40,11 @@ internal static class FenceHistoryWriter
         var target = NameOf(entry.Target, configuration);
         // The event's id identifies the attempt. At protocol level 1 an entry has no id, so only the duration
         // distinguishes two attempts with the same number.
+        var idOrDuration = entry.Id > 0 ? entry.Id : (Int128)entry.Took.Ticks;
         var id = string.Create(
             CultureInfo.InvariantCulture,
             $"{entry.Coordinator.Index}.{entry.Target.Index}.{entry.Attempt}."
-            + $"{(entry.Id > 0 ? entry.Id : (Int128)entry.Took.Ticks)}");
+            + $"{idOrDuration}");
         var text = string.Create(
             CultureInfo.InvariantCulture,
             $"at={entry.At} target={target} outcome={entry.Outcome.ToString().ToLowerInvariant()} "

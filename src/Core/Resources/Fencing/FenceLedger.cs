@@ -5,11 +5,14 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Records which incarnations of which nodes have ended. Each <see cref="OffFact"/> names a node and its last ended
-/// incarnation (<c>Life</c>). The node counts as off until a view knows of a newer incarnation of it
-/// (<c>View.LastLifeOf</c>). Members persist the newest incarnation of each node, and each quorate view passes it on to
-/// the next. So a node that was powered on again and did work is never mistaken for off, even if every node has crashed
-/// in between.
+/// incarnation (<c>Life</c>). The node counts as off until a view knows of a newer incarnation of that node
+/// (<c>View.LastLifeOf</c>).
 /// </summary>
+/// <remarks>
+/// For example, if n2 is fenced in incarnation 3, it is off until some view has seen its incarnation 4. Members persist
+/// the newest incarnation of each node, and each quorate view passes these numbers on to the next view. So a node that
+/// was powered on again and did work is never mistaken for off, even if every node has crashed in between.
+/// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class FenceLedger(NodeSet configured)
 {

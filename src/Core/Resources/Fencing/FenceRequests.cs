@@ -24,10 +24,12 @@ public sealed partial record FenceNode(
 
     public override ClientAccess Needs => ClientAccess.Administer;
 
+    // A request without an incarnation is only a query, so it is left out of the audit trail.
     internal override string? AuditText => Life is null ? null : $"fence {(IsOff ? "confirm " : "")}{Node}";
 }
 
 /// <summary>The answer to a <see cref="FenceNode"/> command.</summary>
+/// <param name="Why">The reason for the outcome, as text for the operator.</param>
 /// <param name="Outcome">The result. "Failed" means that nothing was done, and nothing will be.</param>
 /// <param name="Life">
 /// Set only if the command named no incarnation: the node's newest, or zero if it never was a member.

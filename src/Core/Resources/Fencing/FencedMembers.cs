@@ -15,9 +15,10 @@ namespace Ocf.Resources;
 /// (scenario <c>the-old-copy-on-a-fenced-node-does-not-stop-its-successor</c>).
 /// </param>
 /// <param name="Suspected">
-/// Members that are assumed to be fenced; empty except at an old protocol level. At the current level, a restarted node
-/// queries its devices itself, and reports <see cref="ResourceStatus.MayBeFenced"/> if they do not answer. An old level
-/// lacks that field. There, of all members that were ever fenced, the one that joined last is suspected.
+/// Members that are assumed to be fenced. This is empty from the protocol level <c>StorageRestarts</c> on, where a
+/// restarted node queries its devices itself, and reports <see cref="ResourceStatus.MayBeFenced"/> if they do not
+/// answer. Older levels lack that report. So at those levels, of all members that were ever fenced, the one that joined
+/// last is suspected.
 /// </param>
 internal readonly record struct FencedMembers(NodeSet Unaware, NodeSet Suspected)
 {
@@ -30,7 +31,8 @@ internal readonly record struct FencedMembers(NodeSet Unaware, NodeSet Suspected
         {
             var (node, incarnation, reason) = facts[i];
             if (reason != OffReason.Fenced || !view.Contains(node) || !MayRunAfterFencing(node, cluster)) continue;
-            if (incarnation >= view.LastLifeOf(node)) unaware += node;
+            var isCurrentIncarnationFenced = incarnation >= view.LastLifeOf(node);
+            if (isCurrentIncarnationFenced) unaware += node;
             // A later position in the view means that the member joined later.
             if (lastJoined.IsEmpty || view.PlaceOf(node) > view.PlaceOf(lastJoined.Lowest))
                 lastJoined = NodeSet.Of(node);

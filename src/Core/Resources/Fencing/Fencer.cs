@@ -9,14 +9,17 @@ namespace Ocf.Resources;
 /// <summary>
 /// The fencing component (paper 4.4.3). For each node that the resource manager wants fenced, the coordinator of a
 /// quorate view asks a member to cut its power, and tries other members and devices in turn until one confirms it. A
-/// confirmation is persisted and sent to every member. This class routes events to <c>FenceAttempts</c> (the
-/// coordinator's side), <c>FenceExecution</c> (the executing member's side), <c>FencingState</c> (the view, and which
-/// nodes are off) and smaller helpers.
+/// confirmation is persisted and sent to every member. This class mostly routes events to its helpers.
 /// </summary>
 /// <remarks>
-/// The attempt against a target first waits for its configured delay, which decides who wins if two partitions fence
-/// each other. Then it runs a "try": one member operates one level, a set of devices that fence the target together.
-/// If the try is not confirmed, the attempt backs off and runs another.
+/// A fencing proceeds as follows:
+/// <list type="number">
+/// <item>The coordinator begins an "attempt" against the target. It first waits for the configured delay, which decides
+/// who wins if two partitions fence each other.</item>
+/// <item>The attempt runs a "try": the coordinator sends <c>FenceExecute</c> to one member, which operates a set of
+/// devices that fence the target together, and answers with <c>FenceExecuted</c>.</item>
+/// <item>If the try is not confirmed, the attempt backs off and runs another try.</item>
+/// </list>
 /// <para>
 /// An off fact (<c>OffFact</c>) says that an incarnation of a node has ended, and members exchange their facts in
 /// notices (<c>OffNotice</c>). In all messages, <c>Life</c> is an incarnation number. A node is unsteady while it has
@@ -71,8 +74,9 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
     private readonly FenceExecution _execution;
     private readonly FenceCommands _commands;
 
-    // In a pair (a two-node cluster), a node that is fenced without losing power keeps its quorum. So this check holds
-    // back requests, results and manual confirmations until the devices have shown that this node is not fenced itself.
+    // In a two-node cluster, a node that is fenced without losing power, such as from its storage, keeps its quorum and
+    // could fence its peer in turn. To prevent that, this check "holds" (delays) requests, results and manual
+    // confirmations until the devices have shown that this node is not fenced itself.
     private readonly OwnFencingCheck _ownFencingCheck;
 
     // The entries that have yet to be committed to the fence history.
@@ -528,9 +532,9 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
     }
 
     /// <summary>
-    /// Handles a device's reply. If the reply ends the check that this node is not fenced itself, the check returns
-    /// the item that it held, and an objection. With a null objection the item proceeds; otherwise it fails with that
-    /// text.
+    /// Handles a device's reply. If the reply belongs to the check that this node is not fenced itself, that check
+    /// releases the item that it held, together with an objection. The objection is null if the item may proceed, and
+    /// otherwise the reason why the item fails.
     /// </summary>
     private void OnPowerReply(Instant now, PowerReply reply, Effects effects)
     {

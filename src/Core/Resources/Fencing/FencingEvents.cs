@@ -18,7 +18,7 @@ public sealed record FenceWanted(NodeSet Targets, string Reason) : Event
     /// </summary>
     internal TimeSpan Delay { get; init; }
 
-    /// <summary>The targets that some member still receives messages from.</summary>
+    /// <summary>The targets from which some member still receives messages.</summary>
     internal NodeSet Heard { get; init; }
 }
 
@@ -45,10 +45,10 @@ public sealed record FencingChanged(ViewId View, NodeSet KnownOff, NodeSet Pendi
     /// <summary>The nodes that were recently fenced so often that resources prefer other nodes.</summary>
     public NodeSet Unsteady { get; init; }
 
-    /// <inheritdoc cref="Standings.Fenced"/>
+    /// <summary>The known-off nodes that were fenced, as opposed to having left cleanly.</summary>
     internal NodeSet Fenced { get; init; }
 
-    /// <inheritdoc cref="Standings.Ended"/>
+    /// <summary>The detached nodes whose daemon is known to have ended. Their resources may still run.</summary>
     internal NodeSet Ended { get; init; }
 
     /// <summary>
@@ -158,8 +158,8 @@ public sealed record DeviceDoubted(int Device, NodeSet By, NodeId Checker) : Top
 }
 
 /// <summary>
-/// Raised when a configuration change is waiting for a peer to be fenced, and has different settings for the same
-/// devices. Fencing then uses the new settings at once.
+/// Raised when a pending configuration change must wait until a peer is fenced, and the change itself has new settings
+/// for the existing fence devices. Fencing then uses the new settings at once, without waiting for the change.
 /// </summary>
 /// <param name="Cluster">The running configuration with those settings; null when the change no longer waits.</param>
 internal sealed record DevicesCorrected(ClusterConfiguration? Cluster) : Event;

@@ -5,9 +5,15 @@ namespace Ocf.Resources;
 
 /// <summary>The coordinator's request that a member fence the target. It is valid only in the given view.</summary>
 /// <param name="Life">The newest incarnation of the target that was known when the request was sent.</param>
-/// <param name="Device">The id of the level whose devices are to be used.</param>
-/// <param name="Why">The reason, which the executor needs for the history if the coordinator is the target.</param>
-/// <param name="MayLeaveOff">The fencing is not an operator's command, so the <c>fence-loop-window</c> applies.</param>
+/// <param name="Device">The id of the fencing level to use. A level is a list of devices that fence together.</param>
+/// <param name="Why">
+/// The reason for the fencing. If the coordinator is itself the target, the executing member needs the reason to write
+/// the fencing history.
+/// </param>
+/// <param name="MayLeaveOff">
+/// Whether the target may stay powered off, instead of being rebooted, if it is fenced again within the
+/// <c>fence-loop-window</c>. False for an operator's command.
+/// </param>
 [Wire(5, 0), ReleasedAt(3)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record FenceExecute(

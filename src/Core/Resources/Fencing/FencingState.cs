@@ -12,10 +12,17 @@ namespace Ocf.Resources;
 /// </summary>
 /// <remarks>
 /// A fact (<c>OffFact</c>) says that a node's incarnation <c>Life</c>, and all earlier ones, have ended. The ledger
-/// holds the facts in memory. In a pair (a <c>two-node</c> cluster) the peer may have run alone without this node's
-/// knowledge, so two helpers can delay a fact. <c>PeerOffVerifier</c> keeps a stored fact "in doubt", and out of the
-/// ledger, until the devices confirm it again. <c>PairTakeover</c> "holds" a new fact, which neither counts nor is
-/// persisted until a view is installed whose epoch exceeds any that the peer may have used.
+/// holds the facts in memory. A notice is the message in which a member sends all its facts to the others.
+/// <para>
+/// In a pair (a <c>two-node</c> cluster), the peer may have run alone without this node's knowledge. So a fact about
+/// the peer may be delayed in two ways:
+/// </para>
+/// <list type="bullet">
+/// <item>A fact read from disk may be "doubted". <c>PeerOffVerifier</c> keeps it out of the ledger until the fence
+/// devices confirm again that the peer is off.</item>
+/// <item>A new fact may be "held" by <c>PairTakeover</c>. It neither counts nor is persisted until this node has
+/// installed a view whose epoch exceeds any that the peer may have used.</item>
+/// </list>
 /// </remarks>
 internal sealed class FencingState(NodeId self, ClusterConfiguration configuration)
 {
@@ -121,6 +128,7 @@ internal sealed class FencingState(NodeId self, ClusterConfiguration configurati
         _takeover.OnStarted(started);
         _boot = started.Boot;
         _seenBeforeStart = started.History?.LastSeen ?? [];
+
         if (started.GetPendingRecovery() is not { } generation)
         {
             RestoreStoredFacts(started, effects);
@@ -157,13 +165,14 @@ internal sealed class FencingState(NodeId self, ClusterConfiguration configurati
     public void OnPeerDiffers(PeerDiffers peer, Effects effects)
     {
         Watchdogs.OnPeerDiffers(peer, effects);
+        // A peer that has quorum is evidently not off, so a doubted fact about it is false.
         if (peer.IsServing) PeerVerifier.Refute();
         var isServingOutsideFirstView = View is null && peer.IsKeptOut && peer.IsServing;
         if (!isServingOutsideFirstView) return;
         if (!PairRules.MayPeerHaveRunAlone(configuration)) return;
         var lastSeenIncarnation = _seenBeforeStart.ElementAtOrDefault(peer.Node.Index);
-        // The fact would make the peer count as off, because it covers every incarnation that this node has seen. But
-        // it is out of date, because the peer now runs a later incarnation.
+        // Look for a fact that covers every incarnation of the peer that this node has seen, and so makes the peer
+        // count as off, although the peer now runs a later incarnation.
         var isWronglyOff =
             OffFacts.Any(
                 fact => fact.Node == peer.Node && lastSeenIncarnation <= fact.Life && fact.Life < peer.Incarnation);
@@ -231,16 +240,17 @@ internal sealed class FencingState(NodeId self, ClusterConfiguration configurati
             return false;
         }
 
-        // In a pair, ignore a peer with which this incarnation has shared no view. The notice then comes from a view
-        // that this node missed, so this node cannot tell that its log is behind. If this node learned from the notice
-        // that the peer has left, it would commit alone on its old log
+        // In a pair, ignore a peer with which this incarnation has shared no view. Such a notice comes from a view that
+        // this node missed, so this node's replicated log may be behind without this node knowing it. If this node
+        // learned from the notice that the peer has left, it would commit alone on its outdated log
         // (scenario `a-quick-rolling-restart-of-a-pair-forks-no-commit`).
         if (PairRules.MayPeerHaveRunAlone(configuration) && !_nodesSeenInViews.Contains(from)) return false;
-        var unawareBefore = FencedMembers.Unaware;
-        MergeNotice(notice, effects);
+
         // An "unaware" member has been fenced from its storage and does not know it yet. That member restarts when it
         // gets a notice, and planning waits for the restart. A notice of an older view may not have reached that
-        // member, so pass the facts on.
+        // member. So if such a notice changes the set of unaware members, pass the facts on.
+        var unawareBefore = FencedMembers.Unaware;
+        MergeNotice(notice, effects);
         var isFromOlderView = notice.View != View.Id;
         if (isFromOlderView && FencedMembers.Unaware != unawareBefore) SendNotice(effects);
         Detachments.OnNotice(from, effects);
@@ -283,8 +293,8 @@ internal sealed class FencingState(NodeId self, ClusterConfiguration configurati
     {
         Invariant.That(View is not null);
         if (!_ledger.Learn(fact)) return;
-        // A fact that only confirms the doubted one again starts no takeover. Each takeover raises the epoch, and a
-        // node that keeps restarting must not use up the epochs.
+        // A fact that only confirms the doubted fact is not held. Holding a fact raises the epoch, and a node that
+        // keeps restarting must not use up the epochs.
         var confirmsDoubtedFact = PeerVerifier.DoubtedFact is { } doubtedFact && doubtedFact.Node == fact.Node
             && doubtedFact.Life >= fact.Life;
         var isHeld = !confirmsDoubtedFact && _takeover.TryHold(fact, View, configuration, effects);

@@ -31,7 +31,7 @@ internal sealed class ImpairedFencingDelay(FencingState state)
     // Null while this node is impaired.
     private Instant? _healthySince;
 
-    /// <inheritdoc cref="FenceWanted.Heard"/>
+    /// <summary>The nodes that are to be fenced, and from which some member still receives messages.</summary>
     public NodeSet AudibleTargets { get; set; }
 
     /// <summary>
@@ -47,6 +47,7 @@ internal sealed class ImpairedFencingDelay(FencingState state)
         // Then give the peer a head start that is as long, and at least long enough to decide a race.
         var peerHeadStart =
             TimeSpan.FromTicks(Math.Max(ownHeadStart.Ticks, PairHeadStart.GetMinimumHeadStart(cluster).Ticks));
+        // Finally allow the time that a lost node may need to regain contact with all members.
         var timeToRegainContact = cluster.Timing.Patience;
         return ownHeadStart + peerHeadStart + timeToRegainContact;
     }
@@ -125,6 +126,7 @@ internal sealed class ImpairedFencingDelay(FencingState state)
         return _healthySince is not { } since || now < since + lingerTime;
     }
 
+    /// <summary>Returns the sum of the configured delays by which one node can be favoured in a fence race.</summary>
     private static TimeSpan GetLongestHeadStart(ClusterConfiguration cluster) =>
         cluster.Properties.PriorityFencingDelay + PairHeadStart.GetDefaultHeadStart(cluster)
         + cluster.Fencing.Select(device => device.LongestDelay + device.AgentDelay).DefaultIfEmpty().Max();

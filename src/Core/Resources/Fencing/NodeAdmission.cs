@@ -5,21 +5,33 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Decides whether this node may get resources, and exchanges that state with the other members. A member votes at
-/// once, but gets resources only when it can be fenced (paper 4.4.3): its watchdog is armed, it has registered on its
-/// poison-pill disk, and a quorum has stored its report. Losing a node before then would require an operator
-/// (scenario <c>a-node-that-no-pill-can-reach-gets-no-resource</c>). A node also gets no resources while a device may
-/// be about to cut its storage or its power
+/// Decides whether this node is "admitted", which means that it may get resources, and exchanges that state with the
+/// other members (paper 4.4.3). A member votes at once, but is not admitted in two cases:
+/// <list type="bullet">
+/// <item>
+/// It cannot be fenced yet, so that its loss would require an operator
+/// (scenario <c>a-node-that-no-pill-can-reach-gets-no-resource</c>).
+/// </item>
+/// <item>
+/// A fence device may be about to cut its storage or its power
 /// (scenario <c>a-node-gets-no-resource-while-a-request-to-fence-it-is-open</c>).
+/// </item>
+/// </list>
 /// </summary>
 /// <remarks>
-/// A node with a watchdog is admitted in three steps. First its watchdog becomes ready, and it sends an
-/// <see cref="AdmissionReport"/> with <c>IsArmed</c>, which asks for acknowledgements. Then each peer stores which
-/// watchdog the node has armed, and answers with <see cref="AdmissionStored"/>. Once a quorum has answered, the node
-/// raises <see cref="AdmissionChanged"/> (its "verdict") for its own components. It then sends a report with the stage
-/// <c>Admitted</c>, and without <c>IsArmed</c>.
+/// A node with a watchdog can be fenced after these steps:
+/// <list type="number">
+/// <item>Its watchdog is armed, and it has registered on its poison-pill disk if it needs one.</item>
+/// <item>It sends an <see cref="AdmissionReport"/> that asks for acknowledgements.</item>
+/// <item>Each peer stores which watchdog the node has armed, and answers with <see cref="AdmissionStored"/>.</item>
+/// <item>
+/// Once a quorum has answered, the node raises <see cref="AdmissionChanged"/> (its "verdict") for its own components,
+/// and sends its peers a report with the stage <c>Admitted</c>.
+/// </item>
+/// </list>
 /// <para>
-/// The replicated state cannot hold these reports: its log may need a fencing before it can get a leader.
+/// The reports are messages instead of entries of the replicated state, because that state may be unavailable until a
+/// node has been fenced.
 /// </para>
 /// </remarks>
 internal sealed class NodeAdmission(FencingState state, FenceExecution execution)
@@ -111,7 +123,8 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
             case AdmissionReport report:
                 _peerReports.RemoveAll(each => each.From == from);
                 _peerReports.Add((from, report));
-                if (report.IsArmed) _awaitingAcknowledgement += from;
+                var asksForAcknowledgement = report.IsArmed;
+                if (asksForAcknowledgement) _awaitingAcknowledgement += from;
                 break;
             case AdmissionStored stored when stored.View == _ownReport.View:
                 _acknowledgedBy += from;
@@ -141,6 +154,8 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
         }
 
         AcknowledgeReports(view, effects);
+
+        // Members of an older protocol level send no acknowledgements, so there is nothing to wait for.
         if (!_isStoredByQuorum && _selfFencing is { IsReady: true } && state.IsQuorate)
             _isStoredByQuorum = !areReportsSupported || HasQuorumAcknowledged(view);
         StartTimeoutOnce(effects);
@@ -158,6 +173,7 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
 
     private void SendReportIfChanged(View view, Effects effects)
     {
+        // The stage Voter tells the peers that this node votes, but is not admitted.
         var stage = _lastVerdict.IsAdmitted && !_lacksStorage ? NodeStage.Admitted : NodeStage.Voter;
         var needsAcknowledgements = _selfFencing is { IsReady: true } && !_isStoredByQuorum;
         var cutting = execution.TargetsBeingCut & view.Nodes;
@@ -182,7 +198,8 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
 
     /// <summary>
     /// Acknowledges the peers' reports. Each peer has described its watchdog in an earlier
-    /// <see cref="WatchdogNotice"/>, and the host delays the acknowledgement until that notice is on this node's disk.
+    /// <see cref="WatchdogNotice"/>, which this node is writing to disk. The acknowledgement can be sent now, because
+    /// the component's host holds it back until that write has finished.
     /// </summary>
     private void AcknowledgeReports(View view, Effects effects)
     {
@@ -218,10 +235,12 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
     private AdmissionChanged EvaluateAdmission()
     {
         if (MembersBeingCut.Contains(state.Self)) return new(IsAdmitted: false, "a request to fence it is still open");
+
+        // A node without a watchdog has no _selfFencing, and waits for nothing.
         if (_selfFencing is null || (_isStoredByQuorum && _selfFencing.IsReady)) return AdmissionChanged.Admitted;
 
-        // This node is not admitted yet. If the obstacle is empty, planning expects admission soon and waits for it.
-        // After the timeout, name an obstacle so that planning goes on without this node.
+        // This node is not admitted yet. The obstacle is the reason that planning is given. While it is empty, planning
+        // expects admission soon and waits. After the timeout, give a reason, so that planning stops waiting.
         var isPlanningWaiting = _selfFencing.Obstacle == "";
         var obstacle = isPlanningWaiting && _hasTimedOut ? "it cannot be fenced yet" : _selfFencing.Obstacle;
         return new(IsAdmitted: false, obstacle);

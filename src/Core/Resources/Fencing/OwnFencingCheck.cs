@@ -12,8 +12,13 @@ namespace Ocf.Resources;
 /// so at most one finds itself unfenced. Each also checks beforehand, to avoid fencing a working peer.
 /// </summary>
 /// <remarks>
+/// The caller passes the item that depends on the answer to <see cref="TryHold"/>, which queries each device. It then
+/// passes each reply to <see cref="OnReply"/>, which returns the item once all devices have answered or one has found
+/// this node fenced.
+/// <para>
 /// A device that does not answer does not block the fencing. Otherwise neither a fallback device nor
 /// <c>fence confirm</c> would work, although both exist for a failed device.
+/// </para>
 /// </remarks>
 internal sealed class OwnFencingCheck(NodeId self)
 {
@@ -66,6 +71,7 @@ internal sealed class OwnFencingCheck(NodeId self)
         if (index < 0) return null;
         var (_, device, heldItem) = _pendingCalls[index];
         _pendingCalls.RemoveAt(index);
+        // A storage or network device answers Off if it has cut this node off.
         var isFenced = reply.Outcome == PowerOutcome.Off || FencedBy is not null;
         if (!isFenced)
         {

@@ -6,11 +6,16 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// In a pair (a two-node cluster), re-verifies a stored record that the peer is off (paper 4.4.3). While this node was
-/// down the peer may have taken over, and no third node would know. So the record is not trusted after a reboot
-/// (scenario <c>a-rebooted-node-of-a-pair-does-not-trust-an-old-fencing</c>). It stays "in doubt" until all devices of
-/// one fencing level, a set of devices that fence the peer together, report the peer off again. The record is
-/// "refuted" if the peer is known to have been on, or may have started alone. The devices are then not asked any more.
+/// In a pair (a two-node cluster), re-verifies a stored record that the peer is off (paper 4.4.3). Suppose that n1
+/// fences n2, stores that n2 is off, and reboots. While n1 is down, n2 may boot and take over, and no third node would
+/// know. So n1 does not trust its record after a reboot
+/// (scenario <c>a-rebooted-node-of-a-pair-does-not-trust-an-old-fencing</c>).
+/// <para>
+/// The record stays "in doubt" until all switches of one fencing level report the peer off again. A level is a set of
+/// devices that fence the peer together, and its switches are those that actually fence, as opposed to heuristics.
+/// The record is "refuted" if the peer is known to have been on, or may have started alone. The devices are then not
+/// asked any more.
+/// </para>
 /// </summary>
 /// <remarks>
 /// An agent that rejects its arguments may exit with 2, which also means "off". So a bare exit code (one with no other
@@ -124,17 +129,21 @@ internal sealed class PeerOffVerifier(FencingState state)
         effects.Ask(call);
     }
 
-    /// <summary>Whether the record was stored during this boot of the machine. May also delete the record.</summary>
+    /// <summary>
+    /// Returns true if the record was stored during this boot of the machine, so that it can be trusted. Otherwise
+    /// returns false, and deletes the record if it has no boot id.
+    /// </summary>
     /// <remarks>
-    /// A record from an earlier protocol level has an empty boot id. Such a record is trusted only if there are boot
-    /// notes, which an earlier incarnation of this boot has left and which show that just the daemon restarted.
-    /// Without notes, this is the first incarnation of the boot. The record is then deleted, because the next
-    /// incarnation would find notes and trust it.
+    /// A record from an earlier protocol level has an empty boot id, so the boot notes decide. A daemon leaves these
+    /// notes for its later incarnations in the same boot. If there are notes, only the daemon has restarted, and the
+    /// record is trusted. If there are none, the machine has rebooted. The record must then be deleted, because the
+    /// next incarnation would find notes and wrongly trust it.
     /// </remarks>
     private static bool KeepIfStoredInThisBoot(OffRecord stored, Started started, Effects effects)
     {
-        if (stored.Boot == started.Boot || (stored.Boot == "" && started.BootNotes.Count > 0)) return true;
-        if (stored.Boot == "") effects.Delete(new RecordRange(stored.Tag, stored.Key, stored.Key));
+        var hasNoBootId = stored.Boot == "";
+        if (stored.Boot == started.Boot || (hasNoBootId && started.BootNotes.Count > 0)) return true;
+        if (hasNoBootId) effects.Delete(new RecordRange(stored.Tag, stored.Key, stored.Key));
         return false;
     }
 

@@ -124,10 +124,11 @@ internal sealed class RebootLimit(FencingState state)
     /// may have been repaired.
     /// </summary>
     private bool IsRecentReturn(NodeReturn nodeReturn, Instant now) =>
-        nodeReturn.AgeAt(now) < Cluster.Properties.FenceLoopWindow
-        && !state.OffFacts.Any(
-            fact =>
-                fact.Node == nodeReturn.Node && fact.Reason == OffReason.Left && fact.Life >= nodeReturn.Incarnation);
+        nodeReturn.AgeAt(now) < Cluster.Properties.FenceLoopWindow && !HasLeftCleanlySince(nodeReturn);
+
+    // An off fact records that an incarnation (Life) of a node is known to be off, and why.
+    private bool HasLeftCleanlySince(NodeReturn nodeReturn) => state.OffFacts.Any(
+        fact => fact.Node == nodeReturn.Node && fact.Reason == OffReason.Left && fact.Life >= nodeReturn.Incarnation);
 
     /// <summary>
     /// A node's return after a fencing. It was <paramref name="Age"/> old when this node recorded it, at

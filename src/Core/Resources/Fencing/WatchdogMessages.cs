@@ -4,17 +4,23 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>What one node (the observer) knows about a node's watchdog, possibly its own.</summary>
-/// <param name="Configured">The watchdog in the observer's cluster file.</param>
-/// <param name="Doubted">The last incarnation that may have run with a different watchdog, or with none.</param>
-/// <param name="Incarnation">The last incarnation that has reported its watchdog; zero if none has.</param>
+/// <remarks>
+/// Waiting for a lost node's watchdog proves a reset only if the node had armed it. So each incarnation reports what it
+/// has armed. An incarnation whose cluster file may have had a different watchdog is "in doubt" until it has reported.
+/// </remarks>
+/// <param name="Configured">The watchdog's settings in the observer's cluster file.</param>
+/// <param name="Doubted">
+/// The number of the last incarnation that may have run with a different watchdog, or with none.
+/// </param>
+/// <param name="Incarnation">The number of the last incarnation that has reported its watchdog; zero for none.</param>
 /// <param name="Armed">
 /// The settings that <paramref name="Incarnation"/> reported as armed; the default value if that incarnation could not
 /// open the device.
 /// </param>
 /// <param name="Seen">For a remote node: the number of its last incarnation in a view of the observer.</param>
 /// <param name="Compared">
-/// For a remote node: the number of the last incarnation whose heartbeat a member has compared with
-/// <paramref name="Configured"/>.
+/// For a remote node, whose heartbeats name its watchdog: the number of the last incarnation for which a member has
+/// compared that watchdog with <paramref name="Configured"/>. An incarnation is in doubt until then.
 /// </param>
 [Wire]
 internal readonly partial record struct WatchdogFact(

@@ -36,7 +36,7 @@ internal sealed class ActionRequestHandler(
         // "alias"). The coordinator repeats the request.
         if (action.Action is AgentAction.Stop or AgentAction.Demote && resources.IsAliasChanging(resource)) return;
 
-        // A request for a stopped resource waits for its monitor to end, and comes back through OnCallEnded.
+        // If a monitor is running on the stopped resource, defer the request. OnCallEnded handles it afterwards.
         if (resource.TryDefer(from, action)) return;
         if (action.Action == AgentAction.Notify)
         {
@@ -47,7 +47,10 @@ internal sealed class ActionRequestHandler(
         Execute(resource, action, effects);
     }
 
-    /// <summary>Validates a deferred request again, because its view may have ended.</summary>
+    /// <summary>
+    /// Handles the request that was deferred until the resource's agent call ended, if any. The request is validated
+    /// again, because its view may have ended meanwhile.
+    /// </summary>
     public void OnCallEnded(LocalResource resource, Effects effects)
     {
         if (resource.DequeueDeferredRequest() is var (from, request)) Handle(from, request, effects);
@@ -55,14 +58,17 @@ internal sealed class ActionRequestHandler(
 
     private void Execute(LocalResource resource, RunAction action, Effects effects)
     {
-        Invariant.That(action.Token > resource.FencingToken); // Or storage would refuse what is started now.
-        Invariant.That(resource is not { State: ResourceState.Stopped, CallId: not 0 }); // Such a request is deferred.
+        Invariant.That(action.Token > resource.FencingToken); // Otherwise storage would reject the started instance.
+
+        // CallId is zero unless an agent call is running. Handle defers a request for a stopped resource with a call.
+        Invariant.That(resource is not { State: ResourceState.Stopped, CallId: not 0 });
         resource.Acknowledge(action);
         // The coordinator tracks the action through this view's status reports. If they did not acknowledge the action,
         // the coordinator would request it on another node too.
         Invariant.That(resources.View is { } view && resource.GetLastActionId(view.Id) == action.ActionId);
         switch (action.Action)
         {
+            // Refuse to activate a resource that this node must stop on its own, or whose ticket forbids the action.
             case var _ when !autonomousStopRunner.AllowsAction(resource, action.Action):
                 resources.ReportStatus(resource, effects, refused: true);
                 break;
@@ -92,6 +98,7 @@ internal sealed class ActionRequestHandler(
                 break;
         }
 
+        // A resource that is changing its state must have an agent call running.
         Invariant.That(resource.CallId != 0 || !resource.State.IsChanging());
     }
 }

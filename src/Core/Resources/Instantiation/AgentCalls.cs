@@ -8,11 +8,20 @@ namespace Ocf.Resources;
 /// changes (paper 4.4.4).
 /// </summary>
 /// <remarks>
-/// A resource whose <c>CallId</c> is zero has no call in progress. A transitional state (<c>IsChanging</c>), such as
-/// Stopping, is entered as soon as the action is decided; the action's own call may have to wait for a monitor,
-/// notification or reload to end. "Autonomous" notifications are the clone notifications that this node gives its own
-/// agent when it stops or demotes an instance without a coordinator. A timer carries the resource's
-/// <c>Generation</c>, so that it can be ignored if the resource's state has changed since the timer was set.
+/// <list type="bullet">
+/// <item>A resource whose <c>CallId</c> is zero has no call in progress.</item>
+/// <item>
+/// A resource enters a transitional state (<c>IsChanging</c>), such as Stopping, as soon as the action is decided. The
+/// action's own call may still have to wait for a monitor, notification or reload to end.
+/// </item>
+/// <item>
+/// The agent of a clone may ask to be notified before and after each action. Normally the coordinator sends these
+/// notifications. If this node stops or demotes an instance on its own, it creates them itself: they are "autonomous".
+/// </item>
+/// <item>
+/// A timer carries the resource's <c>Generation</c>, a counter of state changes, so that an outdated timer is ignored.
+/// </item>
+/// </list>
 /// </remarks>
 internal sealed class AgentCalls(LocalResources resources)
 {
@@ -111,6 +120,7 @@ internal sealed class AgentCalls(LocalResources resources)
     {
         resource.SetActionParameters(request);
         if (request is not null) resource.AutonomousNotifications = null;
+        // A failed primary of Ocf's own database agent is not demoted, because that agent can stop it in any role.
         if (transitionalState == ResourceState.Demoting && resource.TrySkipDemotion())
         {
             resources.ReportStatus(resource, effects);
@@ -161,14 +171,15 @@ internal sealed class AgentCalls(LocalResources resources)
                 OnStoppedMonitorEnded(resource, reply, effects);
                 break;
             case AgentAction.Monitor when resource.State == ResourceState.StopFailed:
-                // Probe a resource that seems gone; otherwise retry the stop. An agent that rejects the definition
-                // gives no evidence about what the failed stop left running.
+                // If the resource seems gone, confirm that with a probe. Otherwise retry the stop after a pause. An
+                // agent that rejects the resource's definition does not show that the resource is gone.
                 if (AgentVerdict.IsAbsent(reply) && !AgentVerdict.RejectsDefinition(reply))
                     ProbeAgain(resource, effects);
                 else effects.After(Executor.TryAgainPause, new StopAgainDue(resource.Number, resource.Generation));
                 break;
             case AgentAction.Promote or AgentAction.Demote:
                 OnRoleChangeEnded(resource, reply, effects);
+                // After a successful demotion on this node's own initiative, send the "after" notification.
                 if (resource is { AutonomousNotifications: { } notifications, State: ResourceState.Started })
                     CallNotify(resource, notifications, isBefore: false, effects);
                 break;
@@ -195,8 +206,9 @@ internal sealed class AgentCalls(LocalResources resources)
     }
 
     /// <summary>
-    /// Re-evaluates a promotion that has waited for another call, as if it were requested now. It is also dropped if
-    /// that call was a reload that the agent declined, because the restart that follows would undo it at once.
+    /// Whether a promotion that has waited for another call may still go ahead. It is checked as if it were requested
+    /// now. It is also dropped if the other call was a reload that the agent declined, because the resource must then
+    /// restart, which would undo the promotion at once.
     /// </summary>
     private bool MayStillPromote(LocalResource resource) =>
         resources.MayPromote(resource)
@@ -205,8 +217,9 @@ internal sealed class AgentCalls(LocalResources resources)
         && resource is not { CallAction: AgentAction.Reload, MustRestart: true };
 
     /// <summary>
-    /// Reverts a start or promotion that a slow disk held back for so long that its view may have ended. The agent was
-    /// not called.
+    /// Handles a call that was dropped before it reached the agent, and restores the resource's previous state. This
+    /// happens to a start, an incoming migration or a promotion that has waited for a slow disk for so long that the
+    /// view in which it was requested may have ended.
     /// </summary>
     public void OnCallHeldTooLong(LocalResource resource, AgentCall call, Effects effects)
     {
@@ -333,8 +346,8 @@ internal sealed class AgentCalls(LocalResources resources)
         }
 
         resource.RecordFailure(reply, AgentVerdict.BanFor(reply), effects);
-        // A failed stop can get the node reset. If the fault has survived the last watchdog reset, another reset would
-        // not help, so block the resource instead where that is allowed.
+        // A failed stop can get the node reset by its watchdog. If the node has just been reset and the resource is
+        // still broken, another reset would not help. So block the resource instead, where that is allowed.
         if (resources.WasJustReset) resource.BlockIfBrokenSinceBoot();
         resources.EnterState(resource, ResourceState.StopFailed, effects);
         effects.After(Executor.TryAgainPause, new StopAgainDue(resource.Number, resource.Generation));
@@ -367,7 +380,7 @@ internal sealed class AgentCalls(LocalResources resources)
             resources.EnterState(resource, ResourceState.Failed, effects);
         }
 
-        // Nothing is planned for a group with an unknown member, so each answer must settle it.
+        // Nothing is planned for a group while one of its resources is Unknown, so each probe that ran must end that.
         Invariant.That(resource.State != ResourceState.Unknown || reply.Outcome == AgentOutcome.CouldNotRun);
         _finishedProbeCount++;
         ProbeNext(effects);

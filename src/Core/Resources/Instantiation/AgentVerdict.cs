@@ -75,7 +75,7 @@ public static class AgentVerdict
     internal static ResourceBan BanForProbe(AgentReply reply) =>
         Exited(reply, Unimplemented) ? ResourceBan.Here : BanFor(reply);
 
-    /// <summary>Returns the policy for a failure of the action.</summary>
+    /// <summary>Returns the recovery that <paramref name="policy"/> prescribes for a failure of the action.</summary>
     public static OnFail After(AgentAction action, FailurePolicy policy) => action switch
     {
         AgentAction.Start => policy.Start,
@@ -121,8 +121,8 @@ public static class AgentVerdict
     /// <summary>
     /// Returns the recovery that is still required after the action has succeeded; <c>Ignore</c> means none.
     /// A stop clears a pending demotion, or else the instance would be demoted after its next promotion
-    /// (scenario <c>a-standby-that-once-failed-is-promoted-only-once</c>). A stop also clears a pending fencing. If the
-    /// other nodes cannot do without this node, the coordinator stops the resource in place of fencing the node.
+    /// (scenario <c>a-standby-that-once-failed-is-promoted-only-once</c>). A stop also clears a pending fencing,
+    /// because the coordinator stops the resource instead of fencing its node if the others cannot do without the node.
     /// </summary>
     internal static OnFail GetRemainingRecovery(AgentAction action, OnFail recovery) => (action, recovery) switch
     {

@@ -29,8 +29,10 @@ internal sealed class AutonomousNotificationBuilder(NodeSet self, NodeSet allNod
     /// </summary>
     public bool IsUrgent { get; private set; }
 
+    /// <summary>The content of the current notification.</summary>
     public PeerNews PeerUpdate => _peerUpdate;
 
+    /// <summary>Prepares the notifications for a demotion or stop of this node's instance.</summary>
     public void BeginAction(AgentAction action, bool isUrgent)
     {
         var promotedNodes = action == AgentAction.Demote ? self : NodeSet.Empty;
@@ -57,7 +59,8 @@ internal sealed class AutonomousNotificationBuilder(NodeSet self, NodeSet allNod
     /// </summary>
     public TimeSpan ConsumeRemainingTimeout(TimeSpan timeout, Instant now)
     {
-        var spentTicks = IsUrgent ? (now - _notifyingSince)?.Ticks ?? 0 : 0;
+        var notificationTime = now - _notifyingSince;
+        var spentTicks = IsUrgent && notificationTime is { } elapsed ? elapsed.Ticks : 0;
         _notifyingSince = null;
         return timeout - new TimeSpan(Math.Min(spentTicks, timeout.Ticks / 2));
     }

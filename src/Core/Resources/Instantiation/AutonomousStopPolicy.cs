@@ -14,6 +14,10 @@ namespace Ocf.Resources;
 /// <remarks>
 /// A group is "scoped" if it has a <c>quorum-scope</c>. An orphan is a resource that was deleted from the configuration
 /// and may still run. Leftovers are failed, unmanaged resources that keep a fenced node from getting its storage back.
+/// <para>
+/// The <c>On…</c> methods track the reasons to stop. The runner asks <see cref="GetRequiredAction"/> what to do with
+/// each resource, and <see cref="ReportProgress"/> announces when the stops are complete.
+/// </para>
 /// </remarks>
 internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls calls)
 {
@@ -21,7 +25,7 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
     // neither had quorum nor waited for RejoinTimeout.
     private bool _mayRejoin = true;
 
-    // Second: this node is about to restart with another configuration. OnNotStartedAgain ends this wait.
+    // Second: this node is about to restart with another configuration. OnRestartTimedOut ends this wait.
     private bool _isRestartAnnounced;
 
     // Third: a witness is still deciding whether this view has quorum.
@@ -79,8 +83,8 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
     private bool IsStorageFenced => resources.Storage == StorageAccess.Cut;
 
     /// <summary>
-    /// Whether this node stops its orphans itself. That includes earlier protocol levels, whose coordinator knows no
-    /// orphans.
+    /// Whether this node stops its orphans itself. It always does so below the protocol level
+    /// <see cref="FeatureLevel.Definitions"/>, because the coordinator does not know about orphans there.
     /// </summary>
     private bool StopsOrphans =>
         StopsUnscopedGroups || IsStorageFenced || resources.View is { Level: < FeatureLevel.Definitions };
@@ -121,6 +125,8 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
         if (resource.IsOrphan) return StopsOrphans ? AgentAction.Stop : null;
         var group = resources.GetGroup(resource.Definition.Index);
         if (!MustStop(group)) return null;
+
+        // Under no-quorum-policy=demote, a promotable group need only be demoted if lost quorum is the sole reason.
         var mayRunUnpromoted =
             !IsStoppingEverything && !IsStorageFenced && group is { IsPromotable: true, IsScoped: false }
             && resources.Configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Demote;
@@ -162,9 +168,9 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
         Invariant.That(IsStorageFenced && _isLeftoverCheckScheduled);
         foreach (var resource in resources.All)
         {
-            var isFailedAndIdle =
-                resource is { State: ResourceState.Failed or ResourceState.StopFailed, CallId: 0, IsOrphan: false };
-            if (!isFailedAndIdle || !resource.Definition.RequiresUnfencing) continue;
+            var hasFailed = resource.State is ResourceState.Failed or ResourceState.StopFailed;
+            var isAgentIdle = resource.CallId == 0;
+            if (!hasFailed || !isAgentIdle || resource.IsOrphan || !resource.Definition.RequiresUnfencing) continue;
             if (resources.IsMonitored(resource.Definition.Index) && !resources.IsManaged(resource))
                 calls.ProbeAgain(resource, effects);
         }
@@ -183,14 +189,14 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
         Invariant.That(leaving.StopNow || !IsStoppingEverything);
         resources.IsLeaving = true;
         // While this node may still rejoin, the others may already have agreed on a view that includes this node.
-        // They would fence this node if it left now, so in that case OnAloneTooLong begins the stops later.
+        // They would fence this node if it left now, so in that case OnRejoinTimedOut begins the stops later.
         if (leaving.StopNow && !_mayRejoin) StopEverything();
     }
 
     private void StopEverything()
     {
         Invariant.That(resources.IsLeaving);
-        Invariant.That(!_mayRejoin); // Until then the others may count on it, and would fence it.
+        Invariant.That(!_mayRejoin); // A node that may still rejoin would be fenced for leaving; see OnNodeLeaving.
         IsStoppingEverything = true;
         _hasReportedStopped = false;
         RetryFailedStops();

@@ -37,6 +37,7 @@ internal sealed class AutonomousStopRunner(LocalResources resources, AgentCalls 
         resource.AllowStopRetry();
         Advance(effects);
         // No command can name an orphan, so probe it to notice when an operator has stopped it by hand.
+        // A CallId of zero means that no agent call is running for the resource.
         if (resource is { IsOrphan: true, CallId: 0 }) calls.Probe(resource, effects);
     }
 
@@ -45,6 +46,7 @@ internal sealed class AutonomousStopRunner(LocalResources resources, AgentCalls 
     {
         _urgentResourceNumbers.Clear();
         var tickets = resources.Tickets;
+        // Let the tickets track which resources may be promoted, and report changes in their use.
         if (tickets.HasArbitratedTickets) tickets.AfterStep(resources.IsLeaving, effects);
         var withExpiredTicket = tickets.HasArbitratedTickets ? tickets.FindExpired(resources.IsLeaving).ToArray() : [];
         if (withExpiredTicket.Length > 0 || policy.MayRequireStops) Advance(withExpiredTicket, effects);

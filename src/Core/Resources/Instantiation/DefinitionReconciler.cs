@@ -9,16 +9,16 @@ namespace Ocf.Resources;
 /// "reload-agent"). Restarts and the stops of orphans are requested by the coordinator.
 /// </summary>
 /// <remarks>
-/// <list type="bullet">
-/// <item>A resource is <i>outdated</i> while its instance runs with an older definition than the configured one.</item>
-/// <item>An <i>orphan</i> was deleted from the configuration and may still run.</item>
-/// <item>If an orphan was renamed or replaced, the new resource is its <i>successor</i>, and the orphan is the new
-/// resource's <i>predecessor</i>.</item>
-/// <item>An <i>alias</i> is a resource whose probe may find another resource's instance.</item>
-/// <item>An orphan or outdated resource is <i>gone</i> once nothing of it runs.</item>
-/// <item>A <c>CallId</c> of zero means that no agent call is in progress.</item>
-/// <item><c>CareChanged</c> says which resources are unmanaged, and which nodes are under maintenance.</item>
-/// </list>
+/// <para>
+/// A resource is "outdated" while its instance runs with an older definition than the configured one. An "orphan" was
+/// deleted from the configuration and may still run. Either is "gone" once nothing of it runs.
+/// </para>
+/// <para>
+/// Suppose that the running resource <c>web</c> is renamed to <c>site</c>. Then <c>web</c> is an orphan and the
+/// "predecessor" of <c>site</c>, and <c>site</c> is its "successor". A probe of <c>site</c> may find the instance of
+/// <c>web</c>, which makes <c>site</c> an "alias": a second name for that instance.
+/// </para>
+/// <para>A resource's agent is "free" while no call is in progress, which a <c>CallId</c> of zero shows.</para>
 /// </remarks>
 internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls calls)
 {
@@ -27,7 +27,8 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
         calls.OnResourcesReindexed();
         foreach (var resource in resources.All)
         {
-            // This sends no report. It only lets the resource store failures that the change has cleared or moved.
+            // Let the resource store the failures that the change has cleared or moved. Despite the method's name, no
+            // report is sent.
             resource.OnStatusReported(effects);
             if (MayRunWithOldDefinition(resource)) resources.EnterState(resource, ResourceState.Unknown, effects);
             ApplyPendingChanges(resource, effects);
@@ -66,6 +67,7 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
     {
         resource.RequestReload();
         ReloadIfNeeded(resource, effects);
+        // If a call is in progress, its end causes the report. A stopped resource is not reloaded, so it reports now.
         if (resource.CallId == 0 || resource.State == ResourceState.Stopped) resources.ReportStatus(resource, effects);
     }
 
@@ -76,6 +78,8 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
     public void OnStopOrphan(StopOrphan request, Effects effects)
     {
         if (resources.FindOrphan(request.Resource) is not { IsLeftRunning: false } orphan) return;
+        // Also wait while an agent changes the orphan's successor, because the two may be the same instance. The
+        // coordinator repeats its request.
         if (request.Action != StopOrphan.GetNextAction(orphan.State) || resources.IsAliasChanging(orphan)) return;
         if (request.Action == AgentAction.Monitor) calls.ProbeAgain(orphan, effects);
         else calls.DemoteOrStop(orphan, effects);
@@ -84,7 +88,8 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
     /// <summary>
     /// Probes the resources that are managed again, or whose maintenance has ended. An operator may have moved them by
     /// hand, even to a node that was not under maintenance. Without a probe there they would run twice
-    /// (scenario <c>a-service-that-was-moved-by-hand-runs-once</c>).
+    /// (scenario <c>a-service-that-was-moved-by-hand-runs-once</c>). The two <see cref="CareChanged"/> values say which
+    /// resources are unmanaged and which nodes are under maintenance, before and after the change.
     /// </summary>
     public void ProbeManagedAgain(CareChanged previous, CareChanged next, Effects effects)
     {
@@ -96,13 +101,16 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
             var previouslyUnmanagedOn = resource.UnmanagedOnNodes ?? GetUnmanagedNodes(resource, previous);
             var managedAgainOn = previouslyUnmanagedOn - unmanagedOn;
             resource.UnmanagedOnNodes = unmanagedOn;
+
             // On a node that stayed managed, running resources were monitored, so only stopped ones need a probe.
             var isManagedAgainElsewhere =
                 managedAgainOn.Overlaps(resources.Configuration.AllNodes) && resource.State == ResourceState.Stopped;
+
             // This node's maintenance has ended, but the resource itself stays unmanaged. Nothing has monitored it.
             var hasLeftMaintenanceUnmanaged =
                 previous.IsUnderMaintenance && !resources.ManagementState.IsUnderMaintenance
                     && unmanagedOn.Contains(resources.Self);
+
             var needsProbe =
                 managedAgainOn.Contains(resources.Self) || isManagedAgainElsewhere || hasLeftMaintenanceUnmanaged;
             if (!needsProbe || resource.State.IsChanging()) continue;
@@ -128,10 +136,10 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
     }
 
     /// <summary>
-    /// After the stop of an orphan or outdated instance, probes the new resources that may be the same thing, even
-    /// through another agent. For example, two resources that name the same mount are both found running, and stopping
-    /// one ends both. The aliases become unknown before the stop is reported. Otherwise the coordinator would still
-    /// take them for running, and start their dependents.
+    /// After the stop of an orphan or outdated instance, probes the resources that may be its aliases, even through
+    /// another agent. For example, two resources that name the same mount are both found running, and stopping one ends
+    /// both. The aliases become unknown before the stop is reported. Otherwise the coordinator would still consider
+    /// them running, and start their dependents.
     /// </summary>
     public void ProbePossibleAliases(LocalResource stopped, Effects effects)
     {
@@ -148,6 +156,9 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
         var isProbeStillToCome = other is { State: ResourceState.Unknown, CallId: 0 };
         if (isProbeStillToCome) return false;
         if (other == stopped.Successor) return true;
+
+        // Any other resource is a suspect until it has been seen stopped (MayBeAlias), if it was added while orphans
+        // existed or uses the same agent.
         return other.MayBeAlias
             && (other.IsNewSinceOrphans || other.AppliedDefinition.Agent == stopped.AppliedDefinition.Agent);
     }
@@ -163,11 +174,18 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
     {
         var successor = resource.Successor ?? resource;
         if (successor.Predecessor is not { } orphan || !successor.IsStateKnown) return;
-        if (orphan is { CallId: not 0, CallAction: AgentAction.Monitor }) return;
+        var isOrphanBeingProbed = orphan is { CallId: not 0, CallAction: AgentAction.Monitor };
+        if (isOrphanBeingProbed) return;
         var isAdopted = successor.TryAdoptPredecessor();
         resources.ReportStatus(successor, effects);
-        if (isAdopted) resources.ForgetOrphan(orphan, effects);
-        else if (resources.FindByNumber(orphan.Number) is not null) resources.ReportStatus(orphan, effects);
+        if (isAdopted)
+        {
+            resources.ForgetOrphan(orphan, effects);
+            return;
+        }
+
+        var isOrphanStillTracked = resources.FindByNumber(orphan.Number) is not null;
+        if (isOrphanStillTracked) resources.ReportStatus(orphan, effects);
     }
 
     /// <summary>
@@ -184,6 +202,7 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
             return false;
         }
 
+        // Nothing runs with the old definition any more, so the configured one can replace it.
         if (resource.IsGone)
         {
             resource.SwitchToConfiguredDefinition();
@@ -192,8 +211,10 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
 
         resource.ApplyMonitorChange(effects);
         if (!resource.TryClearProbeRequest()) return false;
+
         // A resource that may be migrating here is probed only when the coordinator knows that it can no longer arrive.
-        var needsProbe = resource.State != ResourceState.Expected
+        var mayArriveByMigration = resource.State == ResourceState.Expected;
+        var needsProbe = !mayArriveByMigration
             && resource is not { IsProbingDisabled: true, State: ResourceState.Stopped };
         if (needsProbe && resource.State != ResourceState.Unknown)
             resources.EnterState(resource, ResourceState.Unknown, effects);
@@ -210,6 +231,7 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
             is { IsOutdated: true, IsOrphan: false, IsProbingDisabled: false, State: ResourceState.Stopped, CallId: 0 }
         && GetUnmanagedNodes(resource, resources.ManagementState).Overlaps(resources.Configuration.AllNodes);
 
+    /// <summary>Marks the resource for a probe. The caller starts the probes with <c>ProbeUnknown</c>.</summary>
     private void RequestProbe(LocalResource resource, Effects effects)
     {
         resource.RequestProbe();

@@ -8,11 +8,11 @@ namespace Ocf.Resources;
 /// The position of a resource in the stop order, derived from groups and order constraints. It is stored with the
 /// resource, because the configuration no longer describes an orphan (a deleted resource that may still run).
 /// </summary>
-/// <param name="Prerequisites">The resources that stop after it, nearest first.</param>
-/// <param name="Dependents">The resources that stop before it, nearest first.</param>
+/// <param name="Prerequisites">The ids of the resources that stop after this one, nearest first.</param>
+/// <param name="Dependents">The ids of the resources that stop before this one, nearest first.</param>
 /// <param name="Users">
-/// A bit mask over <c>Dependents</c>. It marks the "users": the dependents that cannot run without this resource,
-/// because a chain of groups and mandatory orders leads from it to them.
+/// A bit mask in which bit i stands for <c>Dependents[i]</c>. It marks the "users": the dependents that cannot run
+/// without this resource, because a chain of groups and mandatory orders makes them need it.
 /// </param>
 /// <param name="PromotedUsers">
 /// The same kind of mask, for the dependents that need this resource only in their promoted role.
@@ -63,6 +63,12 @@ internal sealed partial record Dependencies(
         }
     }
 
+    /// <summary>Computes the dependencies of every resource, by resource index.</summary>
+    /// <remarks>
+    /// For example, take a mandatory order "start disk, then db". The two stop in reverse, so the stop order has an
+    /// edge whose <c>First</c> is the stop of db, and whose <c>Then</c> is the stop of disk. That makes disk a
+    /// prerequisite of db, and db a dependent and a user of disk.
+    /// </remarks>
     private static Dependencies[] ComputeAll(ClusterConfiguration configuration)
     {
         // Each edge says that its First step (a stop or a demotion) must finish before its Then step begins.
@@ -105,10 +111,12 @@ internal sealed partial record Dependencies(
             var userSteps = new List<StopStep> { new(resource.Index) };
             for (var i = 0; i < userSteps.Count; i++)
             {
+                // The list is also the queue of a breadth-first search: add the steps that must precede step i.
                 foreach (var edge in userEdges[userSteps[i].Resource]
                     .TakeWhile(_ => userSteps.Count <= 2 * MaxListLength))
                 {
-                    // A demotion affects only the users of the promoted role. A stop affects all users.
+                    // Skip an edge that must precede only the resource's stop if step i merely demotes the resource.
+                    // A stop includes a demotion, so all edges apply to a stop.
                     var isAffected = edge.Then.IsDemotion || !userSteps[i].IsDemotion;
                     if (isAffected && !userSteps.Contains(edge.First)) userSteps.Add(edge.First);
                 }

@@ -25,6 +25,7 @@ internal sealed class DetachCheck(LocalResources resources, AgentCalls calls, Au
         _mustReport = true;
         foreach (var resource in resources.All)
         {
+            // A CallId of 0 means that no agent call is running for the resource.
             var isStoppedAndIdle = resource is { State: ResourceState.Stopped, CallId: 0 };
             if (!isStoppedAndIdle || resource.IsOrphan || resource.IsProbingDisabled) continue;
             var isFullyManaged = resources.IsManaged(resource) && resources.ManagementState.Maintenance.IsEmpty;
@@ -39,6 +40,7 @@ internal sealed class DetachCheck(LocalResources resources, AgentCalls calls, Au
     /// </summary>
     public void AfterStep(Effects effects)
     {
+        // Report nothing while the node has just started, and may be about to join a view with quorum.
         if (!resources.IsLeaving || autonomousStopPolicy.MayRejoin || resources.View is not { } view) return;
         var active = resources.All.Where(each => each.State != ResourceState.Stopped);
         var canDetach = view.Level >= FeatureLevel.Detaching && active.Any() && !active.Any(resources.IsManaged);

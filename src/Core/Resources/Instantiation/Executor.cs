@@ -300,17 +300,22 @@ public sealed class Executor : IInstantiation, IDescribed
         _resources.Restore(started);
         _autonomousStopPolicy.HasStoodDown = started.HasStoodDown;
         _agentCalls.ProbeUnknown(effects);
+        // If this node has not rejoined the cluster by then, the stop policy decides without a coordinator.
         effects.After(_autonomousStopPolicy.RejoinTimeout, new AloneTooLong());
     }
 
     private void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {
+        // The handlers below install the new view, so compare with the previous view first.
         if (decided.View.Id != _resources.View?.Id) _reconciler.ProbeStoppedDuringMaintenance(effects);
         _resources.OnQuorumDecided(decided.WithRemotes(), effects);
         _autonomousStopPolicy.OnQuorumDecided(decided);
         _reconciler.ReloadOutdated(effects);
     }
 
+    /// <summary>
+    /// Begins to store the resources' definitions on disk, now that the cluster's protocol level supports that.
+    /// </summary>
     private void StoreDefinitions(Effects effects)
     {
         _resources.OpenStore(effects);
@@ -332,6 +337,7 @@ public sealed class Executor : IInstantiation, IDescribed
 
     private void OnReply(Instant now, LocalResource resource, AgentReply reply, Effects effects)
     {
+        // A watchdog reset counts as recent for the length of the fence-loop-window.
         _resources.WasJustReset = _returnedFromResetAt is { } resetAt
             && now - resetAt < _resources.Configuration.Properties.FenceLoopWindow;
         var wasReload = resource.CallAction == AgentAction.Reload;
@@ -390,8 +396,9 @@ public sealed class Executor : IInstantiation, IDescribed
     {
         if (_resources.Find(request.Resource) is not { } resource) return;
         resource.CleanUp();
-        // If the agent rejects an outdated definition, the cleanup counts as confirmation that nothing runs with that
-        // definition (IsGone). The reconciler can then switch to the configured definition.
+        // An agent may reject the outdated definition with which a resource was started, and so be unable to stop it.
+        // The cleanup then counts as the operator's confirmation that nothing runs with that definition (IsGone), and
+        // the reconciler can switch to the configured definition.
         if (resource.IsGone) _reconciler.Advance(resource, effects);
         _monitoring.ClearTrace(resource);
         var isDown = resource.State is ResourceState.Stopped or ResourceState.Failed or ResourceState.StopFailed;

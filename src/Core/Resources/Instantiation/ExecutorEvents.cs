@@ -5,6 +5,8 @@ using Ocf.Nodes;
 
 namespace Ocf.Resources;
 
+// The timers and events of the executor: the component that runs the resource agents on one node.
+
 /// <summary>
 /// The timer for the <c>failure-timeout</c> of a resource's last failure.
 /// </summary>
@@ -23,16 +25,20 @@ public sealed record FailureExpired(int Resource, long Failure) : Alarm;
 public sealed record ProbeAgainDue(int Resource, long Generation) : Alarm;
 
 /// <summary>
-/// The timer for starting more probes if none has ended. <c>Ended</c> is the number of finished probes when it was set.
+/// The timer that starts more probes if no probe has finished in the meantime. <c>Ended</c> is the number of finished
+/// probes when the timer was set.
 /// </summary>
 internal sealed record ProbesDue(long Ended) : Alarm;
 
-/// <summary>The timeout for a newly started node to find a partition with quorum.</summary>
+/// <summary>
+/// The timer that fires when a newly started node has waited too long to find a partition with quorum.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AloneTooLong : Alarm;
 
 /// <summary>
-/// The timeout for an announced restart with another configuration. If it fires, the restart has not happened.
+/// The timer that is set when the node announces that it will restart with another configuration. If the timer fires,
+/// that restart has not happened.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NotStartedAgain : Alarm;
@@ -76,7 +82,7 @@ public sealed record NodeLeaving(bool StopNow) : LeaveBegun
 }
 
 /// <summary>
-/// The management state: which resources are unmanaged or under maintenance here. Sent by this node's resource manager.
+/// Sent by this node's resource manager: which resources are unmanaged or under maintenance here.
 /// </summary>
 /// <param name="IsManaged">For each group, whether this node may stop it on its own authority.</param>
 /// <param name="IsUnderMaintenance">This node is under maintenance, so not even monitors run.</param>
@@ -123,7 +129,8 @@ public sealed record LeaseChanged(bool IsHeld) : TopicNews
 }
 
 /// <summary>
-/// Sent by the executor after <see cref="NodeNewsWanted"/>: a resource on this node has changed its state.
+/// Sent by the executor: a resource on this node has changed its state. It is raised only while the event topic about
+/// nodes is open (see <see cref="NodeNewsWanted"/>).
 /// </summary>
 public sealed record StateEntered(string Resource, ResourceState State) : TopicNews
 {
@@ -133,12 +140,13 @@ public sealed record StateEntered(string Resource, ResourceState State) : TopicN
         node, "resource", Resource, State == ResourceState.StopFailed ? "stop-failed" : $"{State}");
 }
 
-/// <summary>Reports a change of a resource on this node to an observer of the host that has asked for it.</summary>
+/// <summary>Reports a change of a resource on this node to the host, if an observer there has subscribed.</summary>
 internal sealed record InstanceChanged(string Resource, ResourceState State, int FailCount, string Reason) : Event;
 
 /// <summary>
-/// Signals that the executor has written the resource definitions. The receiver needs no handler. The host delays the
-/// receiver's later effects until those writes are durable, so no cluster file is replaced before then.
+/// Signals that the executor has begun to write the resource definitions to its store. The receiver needs no handler,
+/// because the event only orders effects: the host delays the receiver's later effects until those writes are durable.
+/// So the cluster file is not replaced before the definitions are on disk.
 /// </summary>
 internal sealed record DefinitionsStored : Event;
 
@@ -155,8 +163,8 @@ internal sealed record ReturnedFromReset : Event;
 
 /// <summary>Sent by fencing: whether this node is admitted, which means that it may get resources.</summary>
 /// <param name="Obstacle">
-/// The reason why the node is not admitted. It is empty if the node is admitted, or is about to be. In the second case
-/// the coordinator waits with planning.
+/// Why the node is not admitted; empty if it is admitted. Empty with <c>IsAdmitted</c> false means that admission is
+/// imminent, and the coordinator postpones planning until then.
 /// </param>
 internal sealed record AdmissionChanged(bool IsAdmitted, string Obstacle) : Event
 {

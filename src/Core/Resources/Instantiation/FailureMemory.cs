@@ -9,11 +9,12 @@ namespace Ocf.Resources;
 /// <summary>
 /// Stores this node's resource failures in the replicated state (paper 4.4.2), in one node attribute for each resource.
 /// The next incarnation restores them, because restarting the daemon does not repair a broken node. A reboot may repair
-/// it, so failures from an earlier boot are not restored. Nor are they if the resource's definition has changed.
+/// it, so failures from an earlier boot are not restored. Failures of a resource whose definition has changed are not
+/// restored either.
 /// </summary>
 /// <remarks>
-/// This is separate from the executor, which would otherwise have to wait for the disk before it stops a failed
-/// resource.
+/// This component is separate from the executor, which runs the resource agents. Otherwise the executor would have to
+/// wait for this disk write before it stops a failed resource.
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class FailureMemory(string self, ClusterConfiguration configuration) : IComponent
@@ -52,7 +53,7 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
                 RestoreFailures(changed, effects);
                 break;
             case AttributesChanged:
-                // Outdated or irrelevant: the conditions above do not hold.
+                // Only the first report of current attributes is needed, for the restore above.
                 break;
             default:
                 Invariant.UnknownEvent(input.Event);
@@ -94,9 +95,12 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
 
     /// <summary>
     /// Formats the attribute's value as <c>BOOT@DIGEST@TIME COUNT BAN RECOVERY ACTION REASON</c>. DIGEST identifies the
-    /// definition that failed, TIME is that of the last failure, and RECOVERY (<c>Demands</c>) is the response that is
-    /// required until a cleanup. The digest and the time are appended to the first word for compatibility: an earlier
-    /// release does not look at that word in the attributes of other nodes.
+    /// resource definition that failed, and TIME is when it last failed. RECOVERY (<c>Demands</c>) is what the cluster
+    /// must do about the failure until an operator cleans it up.
+    /// <para>
+    /// DIGEST and TIME are part of the first word for compatibility with earlier releases, which ignore that word in
+    /// the attributes of other nodes.
+    /// </para>
     /// </summary>
     private string FormatAttribute(FailuresChanged changed)
     {
@@ -121,8 +125,8 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
             if (configuration.FindResource(id) is not (>= 0 and var index)
                 || ParseAttribute(configuration.Resources[index], value, out var boot) is not { } failures)
             {
-                // The resource was deleted or changed. Remove the attribute, unless this incarnation has already
-                // written a newer one.
+                // The resource was deleted or redefined, or the value is malformed. Remove the attribute, unless this
+                // incarnation has already written a newer value.
                 if (_storedIds.Contains(id)) continue;
                 effects.Raise(new ComponentCommand(StateCommand.Of(new StateAction(StateActionKind.Remove, name.Key))));
                 continue;

@@ -4,10 +4,18 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Carries out both ends of a live migration (paper 4.4.1). The target first persists that the resource may arrive.
-/// From then on, whatever happens to the source or the coordinator, it never considers the resource stopped without a
-/// probe. It probes only when the coordinator knows that the resource can no longer arrive.
+/// Carries out both ends of a live migration (paper 4.4.1), in the steps that the coordinator requests.
 /// </summary>
+/// <remarks>
+/// <list type="number">
+/// <item><c>Expect</c>: the target persists that the resource may arrive. From then on it never considers the resource
+/// stopped without a probe, whatever happens to the source or the coordinator.</item>
+/// <item><c>MigrateTo</c>: the source's agent sends the resource.</item>
+/// <item><c>MigrateFrom</c>: the target's agent completes the arrival.</item>
+/// </list>
+/// If the coordinator knows that an expected resource can no longer arrive, it requests <c>Monitor</c> instead, and the
+/// target probes the resource.
+/// </remarks>
 internal sealed class LiveMigrationHandler(LocalResources resources, AgentCalls calls)
 {
     /// <summary>Begins a migration step. Returns false if the node may not or cannot do it now.</summary>

@@ -10,9 +10,9 @@ namespace Ocf.Resources;
 /// </summary>
 /// <remarks>
 /// <see cref="Definition"/> is what the configuration asks for, and <see cref="AppliedDefinition"/> is what the
-/// instance runs with. While they differ, the resource is outdated, until a reload or a stop. A deleted resource is an
-/// orphan until nothing is left of it. If it was renamed or replaced, it is linked to the new resource as its
-/// predecessor.
+/// instance runs with. While they differ, the resource is outdated, until a reload or a stop. A resource that was
+/// deleted from the configuration is an orphan until its instance is gone. If the resource was renamed or replaced,
+/// the new resource is the orphan's successor, and the orphan is the new resource's predecessor.
 /// <para>
 /// The class has five groups of state: the definitions and reloads; the links between orphans and successors; the
 /// <see cref="State"/> and its monitors; the call in progress, with the requests that wait for it; and the failures.
@@ -59,8 +59,10 @@ internal sealed class LocalResource(
     private long _failureVersion;
     private long _storedFailureVersion;
 
-    // The coordinator's last request, and one that waits for a monitor to end.
+    // The view and id of the coordinator's last request.
     private (ViewId View, long Id) _lastAction;
+
+    // A request that waits for a monitor to end, and its sender; null if none waits.
     private (NodeId From, RunAction Order)? _deferredRequest;
 
     // The notification with which the agent was last called.
@@ -81,8 +83,9 @@ internal sealed class LocalResource(
     public Resource AppliedDefinition { get; private set; } = definition;
 
     /// <summary>
-    /// <see cref="AppliedDefinition"/>, which stays promotable until the instance is known not to be promoted. So a
-    /// primary is found and demoted after a change that removes its roles.
+    /// The same as <see cref="AppliedDefinition"/>, except after a change that makes a clone no longer promotable. The
+    /// old clone options then stay until the instance is known not to be promoted, so that a primary is still found and
+    /// demoted.
     /// </summary>
     public Resource InstanceDefinition => _lastPromotable is { } previous
         ? AppliedDefinition with { CloneOptions = previous.CloneOptions, Instance = previous.Instance }
@@ -106,8 +109,9 @@ internal sealed class LocalResource(
     public bool IsLeftRunning { get; private set; }
 
     /// <summary>
-    /// Whether this resource may be an alias: a second name for the instance of a renamed or changed resource. It is
-    /// true until the resource is seen stopped with its own definition. An alias ends when the other resource stops.
+    /// Whether this resource may be a second name for another instance. For example, after "db" is renamed to "db2", a
+    /// probe of "db2" finds the process of "db", and that process ends when "db" is stopped. The flag is cleared once
+    /// the resource is seen stopped with its own definition, or is known to own its instance.
     /// </summary>
     public bool MayBeAlias { get; private set; } = true;
 
@@ -136,8 +140,8 @@ internal sealed class LocalResource(
     public LocalResource? Predecessor { get; private set; }
 
     /// <summary>
-    /// The nodes on which operators were free to handle the resource by hand, as last reported; null before the first
-    /// report.
+    /// The nodes on which the resource was unmanaged at the last check, so that an operator could start and stop it by
+    /// hand there; null before the first check.
     /// </summary>
     public NodeSet? UnmanagedOnNodes { get; set; }
 
@@ -251,6 +255,7 @@ internal sealed class LocalResource(
     private bool IsStuckOnDefinition =>
         _isDefinitionRejected && CallId == 0 && State is ResourceState.StopFailed or ResourceState.Unknown;
 
+    /// <summary>Whether a probe or an incoming live migration may yet produce a running instance.</summary>
     private bool MayBeFoundRunning => State is ResourceState.Unknown or ResourceState.Expected;
 
     /// <summary>
@@ -268,7 +273,10 @@ internal sealed class LocalResource(
         MayBeAlias = false;
     }
 
-    /// <summary>Restores that the resource was migrating here when the previous incarnation ended.</summary>
+    /// <summary>
+    /// Restores the state <c>Expected</c>, which means that a live migration to this node was under way when the
+    /// previous incarnation ended.
+    /// </summary>
     public void RestoreExpected()
     {
         Invariant.That(Generation == 0);
@@ -278,18 +286,27 @@ internal sealed class LocalResource(
     /// <summary>Notes that the resource may be migrating here, because no record shows whether it is.</summary>
     public void SuspectMigration() => MayHaveUnrecordedMigration = Definition.AllowsMigration && !IsProbingDisabled;
 
-    /// <summary>Applies the options of another configuration. An instance keeps its definition.</summary>
+    /// <summary>
+    /// Makes <paramref name="next"/> the configured definition. Its options apply at once, but a running instance keeps
+    /// the agent and parameters with which it was started. An orphan that is configured again ceases to be an orphan.
+    /// </summary>
     public void Reconfigure(Resource next, bool disablesProbing, Effects effects)
     {
         var previous = Definition;
         Invariant.That(next.Id == previous.Id);
+
+        // Note the probe and the monitor changes that are due once the agent is free.
         var isProbingNewlyEnabled = IsProbingDisabled && !disablesProbing;
         _needsProbe |= IsOrphan || isProbingNewlyEnabled || next.IsPromotable != previous.IsPromotable;
         var haveMonitorsChanged = (next.Monitor, next.MonitorTimeout) != (previous.Monitor, previous.MonitorTimeout)
             || !next.Watch.IsSameAs(previous.Watch);
         _hasPendingMonitorChange |= haveMonitorsChanged || IsProbingDisabled != disablesProbing;
+
+        // If the resource loses its roles, keep the old definition, so that a promoted instance can still be demoted.
         var mayBePromoted = InstanceDefinition.IsPromotable && State != ResourceState.Stopped;
         _lastPromotable = mayBePromoted && !next.IsPromotable ? InstanceDefinition : null;
+
+        // Install the new definition.
         if (IsOrphan || !next.HasSameDefinition(previous)) ResetForNewDefinition();
         SetSuccessor(successor: null);
         Definition = next;
@@ -333,6 +350,7 @@ internal sealed class LocalResource(
         previous.Successor = this;
         FencingToken = Math.Max(FencingToken, previous.FencingToken);
         StartFencingToken = previous.StartFencingToken;
+        // Failures are carried over only for a rename (effects is not null), and only if there are any.
         if (effects is null || previous is { FailCount: 0, Ban: ResourceBan.None }) return;
         FailCount = previous.FailCount;
         Ban = previous.Ban;
@@ -359,6 +377,7 @@ internal sealed class LocalResource(
     {
         var orphan = Predecessor;
         Predecessor = null;
+        // Only an orphan whose agent is free, and which runs with its last configured definition, can be adopted.
         if (orphan is not { CallId: 0, IsOutdated: false }) return false;
         var runsInSameState = State.IsRunning() && orphan.State == State;
         if (!runsInSameState
@@ -421,9 +440,10 @@ internal sealed class LocalResource(
         Invariant.That(!State.IsChanging());
         _hasPendingMonitorChange = false;
         Monitors.Reconfigure(Definition);
-        // A passive watch lets the operating system reveal the end of the resource (by a pid file, cgroup, port or
-        // file). The host may still watch the old process or file, and sets up a new watch only during an agent call.
-        // So treat the next call as one that replaces the processes, and run a monitor at once.
+        // A passive watch detects the end of the resource through the operating system (a pid file, cgroup, port or
+        // file) instead of by polling. The watch may still be set on the old process or file, and is renewed only
+        // during an agent call. So count the next call as one that replaces the processes, which renews the watch.
+        // EnterState below makes that call, a monitor, due at once.
         LastChangingCallId = _lastCallId + 1;
         Health?.Reconfigure(Definition);
         // Entering the current state again restarts its monitors.
@@ -432,7 +452,7 @@ internal sealed class LocalResource(
     }
 
     /// <summary>Enters a state, and schedules the monitoring for that state.</summary>
-    /// <param name="isMonitorDue">See <see cref="MonitorSchedule.Begin"/>.</param>
+    /// <param name="isMonitorDue">Runs the default monitor at once, even if it has no interval.</param>
     public void EnterState(ResourceState state, Effects effects, bool isMonitorDue = false)
     {
         _hasBeenHealthy |= state.IsRunning();
@@ -467,8 +487,8 @@ internal sealed class LocalResource(
             MayBeAlias = false;
         }
 
-        // A resource that was seen stopped with this definition is probed again. The agent accepted the definition
-        // then, so an operator may have started the resource by hand, even if the agent rejects it now
+        // A probe of a resource that was seen stopped may find that an operator has started it by hand. The agent
+        // accepted this definition earlier, so such a start is possible even if the agent rejects the definition now
         // (scenario a-service-that-was-moved-by-hand-outlasts-a-failed-probe).
         var isReprobed = previousState == ResourceState.Stopped && state == ResourceState.Unknown && !MayBeAlias;
         _mayHaveRun |= state.IsRunning() || state == ResourceState.Expected || isReprobed;
@@ -492,6 +512,7 @@ internal sealed class LocalResource(
             isMonitorDue, monitorsPromptly, effects);
     }
 
+    /// <summary>Marks the agent as busy, and returns the call to send to it.</summary>
     public AgentCall BeginCall(long id, AgentAction action, TimeSpan interval, TimeSpan timeout)
     {
         Invariant.That(CallId == 0 && id > _lastCallId);
@@ -512,6 +533,7 @@ internal sealed class LocalResource(
         };
     }
 
+    /// <summary>Marks the agent as free, and records what its reply reveals. The caller changes the state.</summary>
     public void EndCall(AgentReply reply)
     {
         Invariant.That(CallId == reply.Id);
@@ -522,6 +544,7 @@ internal sealed class LocalResource(
             && (AgentVerdict.IsPromoted(reply) || AgentVerdict.Exited(reply, AgentVerdict.FailedPromoted));
         if (CallAction == AgentAction.Reload) EndReload(reply);
         if (!AgentVerdict.Exited(reply, AgentVerdict.Success)) return;
+        // A successful start clears an earlier error that was not counted as a failure.
         if (CallAction == AgentAction.Start && FailCount == 0)
         {
             FailureReason = "";
@@ -598,7 +621,9 @@ internal sealed class LocalResource(
     }
 
     /// <summary>
-    /// Returns the notification to call the agent with. If the notification is finished, removes it and returns null.
+    /// Advances the pending notification, and is called each time that the agent is free. The first call returns the
+    /// content to pass to the agent. The next call, after the delivery, removes the notification and returns null. A
+    /// notification that cannot be delivered is removed at once.
     /// </summary>
     public PeerNews? AdvanceNotification()
     {
@@ -619,10 +644,10 @@ internal sealed class LocalResource(
     }
 
     /// <summary>
-    /// Blocks the resource after a failed stop on a node that was just reset, instead of having the node fenced again.
-    /// Another reset would run into the same fault, and a watchdog cannot leave its node off (scenario
-    /// <c>a-hung-file-server-causes-no-loop-of-resets</c>). Only a clone that is not promotable, and not limited to one
-    /// instance, may stay blocked, because its other instances do not wait for this one.
+    /// Called after a failed stop on a node that was just reset. If the resource has not been healthy since, blocks it
+    /// instead of having the node fenced again. Another reset would run into the same fault, and a watchdog cannot
+    /// leave its node off (scenario <c>a-hung-file-server-causes-no-loop-of-resets</c>). Only a clone that is not
+    /// promotable, and not limited to one instance, may be blocked, because its other instances do not wait for it.
     /// </summary>
     public void BlockIfBrokenSinceBoot()
     {
@@ -764,7 +789,8 @@ internal sealed class LocalResource(
     }
 
     /// <summary>
-    /// Sets the applied definition from an instance. The watched files and processes also belong to the instance.
+    /// Sets the applied definition to the configured one, but with the agent, parameters, process and watch settings of
+    /// <paramref name="instance"/>, the definition with which the instance runs.
     /// </summary>
     private void SetAppliedDefinition(Resource instance) => AppliedDefinition = instance.HasSameDefinition(Definition)
         ? Definition

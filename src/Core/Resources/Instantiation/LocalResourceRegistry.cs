@@ -9,10 +9,21 @@ namespace Ocf.Resources;
 /// 4.7), although its index may change. So timers identify it by a stable number instead.
 /// </summary>
 /// <remarks>
-/// An orphan's <i>successor</i> is the configured resource that takes its place: the same resource under a new id (a
-/// rename), or a new resource with the same dependents (a replacement). The orphan is the successor's
-/// <i>predecessor</i> until a probe has shown whether the successor can <i>adopt</i> its running instance. An orphan
-/// is <i>gone</i> once nothing of it runs. A resource that is deleted while unmanaged is <i>left running</i>.
+/// Terms used in this class:
+/// <list type="bullet">
+/// <item>
+/// An orphan's <i>successor</i> is the configured resource that takes its place. After a <i>rename</i>, it is the same
+/// resource under a new id. After a <i>replacement</i>, it is a new resource with the same dependents.
+/// </item>
+/// <item>
+/// A successor may <i>adopt</i> the orphan's running instance. If "db" is renamed to "db2", then "db2" takes over the
+/// process of "db" without a restart. Until a probe has shown whether that works, "db" is the <i>predecessor</i> of
+/// "db2".
+/// </item>
+/// <item>Two resources are <i>aliases</i> if they may be the same running instance, such as one mount.</item>
+/// <item>An orphan is <i>gone</i> once nothing of it runs.</item>
+/// <item>A resource that is deleted while unmanaged is <i>left running</i>: the cluster does not stop it.</item>
+/// </list>
 /// </remarks>
 internal abstract class LocalResourceRegistry
 {
@@ -81,7 +92,7 @@ internal abstract class LocalResourceRegistry
     public ResourceGroup GetGroup(int resource) => Configuration.Groups[_groupIndexes[resource]];
 
     /// <summary>Whether the cluster may start, stop and reload the resource on this node.</summary>
-    /// <remarks>Apart from maintenance of this node, these are the resources that a deletion would stop.</remarks>
+    /// <remarks>A deletion stops exactly the managed resources, except while this node is under maintenance.</remarks>
     public bool IsManaged(LocalResource resource) =>
         !ManagementState.IsUnderMaintenance && IsStoppedOnDeletion(resource);
 
@@ -112,8 +123,8 @@ internal abstract class LocalResourceRegistry
     public ResourceState GetStateIncludingOrphan(LocalResource resource)
     {
         if (resource.State != ResourceState.Stopped || IsManaged(resource)) return resource.State;
-        if ((resource.Predecessor ?? FindReplacedOrphan(resource)) is not { IsGone: false } orphan)
-            return resource.State;
+        var previousInstance = resource.Predecessor ?? FindReplacedOrphan(resource);
+        if (previousInstance is not { IsGone: false } orphan) return resource.State;
         var mayBePromoted = orphan.State.MayBePromoted() && resource.Definition.IsPromotable;
         return mayBePromoted ? ResourceState.Promoted : ResourceState.Started;
     }
@@ -147,14 +158,13 @@ internal abstract class LocalResourceRegistry
     public void Restore(Started started)
     {
         var records = _store.Restore(started).ToArray();
-        // Find renames by comparing the stored definitions with the configured ones. Leave out a stored orphan that has
-        // a successor (Successor is not empty) and whose own id is configured again. For example, A was renamed to B,
-        // and is now renamed back: the record of A would hide that B has become A
+        // Find the renames (old id to new id) by comparing the stored definitions with the configured ones. Leave out
+        // the record of an orphan that has a successor and whose own id is configured again. For example, A was renamed
+        // to B, and is now renamed back: the record of A would hide that B has become A
         // (scenario a-rename-undone-by-a-restart-stops-nothing-under-its-user).
-        var renameCandidates = records.Where(each => each.Successor == "" || Find(each.Resource) is null);
-        var renamed =
-            RenameDetector.FindRenames(
-                [.. renameCandidates.Select(each => each.ToResource())], Configuration.Resources);
+        var renameCandidates = records.Where(each => !HasSuccessor(each) || Find(each.Resource) is null);
+        var renamed = RenameDetector.FindRenames(
+            [.. renameCandidates.Select(each => each.ToResource())], Configuration.Resources);
         var created = FindNewResources(records.Select(each => each.Resource).Concat(renamed.Values));
         foreach (var record in records)
         {
@@ -177,14 +187,16 @@ internal abstract class LocalResourceRegistry
             else resource.Restore(record);
         }
 
-        // LocalResource.Restore has cleared MayBeAlias for every resource with a stored definition. The remaining
-        // resources are new, and each may be one of the orphans under a new id.
+        // Each new resource may be one of the orphans under a new id. At this point MayBeAlias is set exactly for the
+        // new resources, because LocalResource.Restore has cleared it for every resource with a stored definition.
         if (_orphans.Count > 0)
             foreach (var resource in _configured)
                 resource.IsNewSinceOrphans = resource.MayBeAlias;
 
         RestoreExpectedMigrations(started);
     }
+
+    private static bool HasSuccessor(DefinitionRecord record) => record.Successor != "";
 
     /// <summary>Restores which resources were migrating here when the previous incarnation ended.</summary>
     private void RestoreExpectedMigrations(Started started)
@@ -216,6 +228,7 @@ internal abstract class LocalResourceRegistry
         else _store.Delete(resource.Definition.Id, effects);
     }
 
+    /// <summary>Begins to store definitions, by writing all of them. Until then, nothing is written.</summary>
     public void OpenStore(Effects effects)
     {
         if (!_store.IsOpen) _store.ReplaceAll(BuildAllRecords(), effects);
@@ -245,12 +258,14 @@ internal abstract class LocalResourceRegistry
     {
         Invariant.That(next.AllNodes.Contains(Self));
         var previous = Configuration;
-        // Find the renames (old id to new id). The old id may also be that of a resource that an earlier change has
-        // deleted. Leave out such a resource if it is gone and its id is configured again, because another resource
-        // may have been renamed to that id.
+        // Find the renames (old id to new id). The old id may also belong to a resource that an earlier change has
+        // deleted. Such a resource is a candidate only if its id is still unused, or if it is still an orphan.
+        // Otherwise another resource may have been renamed to its id.
         var deletedBefore = _recentlyDeleted.Values
             .Where(each => next.FindResource(each.Id) < 0 || _orphans.ContainsKey(each.Id));
         var renamed = RenameDetector.FindRenames([.. previous.Resources, .. deletedBefore], next.Resources);
+
+        // Turn the deleted resources into orphans, and install the new configuration.
         var earlierOrphans = Orphans.ToArray();
         var deleted = _configured.Where(each => next.FindResource(each.Definition.Id) < 0)
             .Select(each =>
@@ -338,6 +353,9 @@ internal abstract class LocalResourceRegistry
         return resource.Successor is not { } successor || IsStoppedOnDeletion(successor);
     }
 
+    /// <summary>
+    /// Adds resources to <see cref="_recentlyDeleted"/>, and drops those that exist again under their own or a new id.
+    /// </summary>
     private void RememberDeleted(IEnumerable<Resource> deleted, SortedDictionary<string, string> renamed)
     {
         foreach (var definition in deleted.Take(MaxRememberedDeletions - _recentlyDeleted.Count))
@@ -355,13 +373,18 @@ internal abstract class LocalResourceRegistry
     /// <summary>
     /// Returns the new resource that shares the most dependents with a deleted one; null if none shares any.
     /// </summary>
-    private LocalResource? FindReplacement(Dependencies deleted, IEnumerable<LocalResource> created) => (
-        from each in deleted.Dependents.Count == 0 ? [] : created
-        let sharedCount =
-            Dependencies.ForResource(each.Definition, Configuration).Dependents.Count(deleted.Dependents.Contains)
-        where sharedCount > 0
-        orderby sharedCount descending
-        select each).FirstOrDefault();
+    private LocalResource? FindReplacement(Dependencies deleted, IEnumerable<LocalResource> created)
+    {
+        if (deleted.Dependents.Count == 0) return null;
+        var candidates =
+            from each in created
+            let dependents = Dependencies.ForResource(each.Definition, Configuration).Dependents
+            let sharedCount = dependents.Count(deleted.Dependents.Contains)
+            where sharedCount > 0
+            orderby sharedCount descending
+            select each;
+        return candidates.FirstOrDefault();
+    }
 
     private void StoreAllDefinitions(Effects effects)
     {

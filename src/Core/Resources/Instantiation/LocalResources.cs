@@ -9,19 +9,26 @@ namespace Ocf.Resources;
 /// the view (paper 4.4.1). A change is reported in the step in which it happens.
 /// </summary>
 /// <remarks>
+/// <para>
+/// When a view begins, the node sends the coordinator a "full report", which lists all resources and may take several
+/// messages ("parts"). After that it reports single changes.
+/// </para>
+/// <para>
 /// An orphan is a resource that was deleted from the configuration and may still run. If it was renamed or replaced,
 /// the new resource is its successor.
+/// </para>
 /// <para>
 /// A resource is <c>Expected</c> while it may arrive here by live migration. The <see cref="ExpectedRecord"/> on disk
 /// lists these resources. A node that starts without that record "suspects" every migratable resource of arriving
 /// (<c>MayHaveUnrecordedMigration</c>).
 /// </para>
 /// <para>A node is admitted, and may get resources, once the other nodes can fence it.</para>
+/// <para>A resource's <c>CallId</c> identifies its agent call in progress, and is zero while the agent is idle.</para>
 /// </remarks>
 internal sealed class LocalResources(ClusterConfiguration configuration, NodeId self)
     : LocalResourceRegistry(configuration, self)
 {
-    // The devices that have cut this node's storage.
+    // The fence devices that have cut this node off from its storage.
     private IReadOnlyList<FencingDevice> _storageCutBy = [];
     private ulong _settingsHash = SettingList.Of(configuration).Hash;
 
@@ -44,7 +51,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     private AdmissionChanged _admission = AdmissionChanged.Admitted;
 
     // The members that got a full report since the last configuration change. They get another full report after the
-    // next change, because a member that has applied that change earlier is waiting for this node's report.
+    // next change, because such a member may apply that change before this node does, and then waits for the report.
     private NodeSet _reportedTo;
 
     /// <summary>Null until the first view of this incarnation.</summary>
@@ -70,24 +77,27 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
 
     public LocalTicketTracker Tickets => field ??= new LocalTicketTracker(this);
 
-    /// <summary>The node is to leave: nothing is started here any more in this incarnation.</summary>
+    /// <summary>Whether this node is leaving, so that nothing is started here any more in this incarnation.</summary>
     public bool IsLeaving { get; set; }
 
     /// <summary>
-    /// The node will leave as soon as its clients allow, so a promotion here would be undone at once.
+    /// Whether this node will leave as soon as its clients allow, so that a promotion here would be undone at once.
     /// </summary>
     public bool IsQuorumEnding { get; set; }
 
     /// <summary>Whether less than <c>fence-loop-window</c> has passed since <see cref="ReturnedFromReset"/>.</summary>
     public bool WasJustReset { get; set; }
 
-    /// <summary>The ids of the resources whose changed promotion score has not been committed yet.</summary>
+    /// <summary>
+    /// The ids of the resources whose agents have changed their promotion score, where that change has not been
+    /// committed yet. The score ranks the nodes for promotion.
+    /// </summary>
     private IReadOnlyList<string> OverdueScores { get; set; } = [];
 
     /// <summary>Whether a cluster topic is open that publishes the states of the resources.</summary>
     public bool PublishesStates { get; set; }
 
-    /// <summary>An observer of the host records the states of the resources.</summary>
+    /// <summary>Whether an observer of the host records the states of the resources.</summary>
     public bool HasObserver { get; set; }
 
     /// <summary>Whether the resource is monitored: neither this node nor its group is under maintenance.</summary>
@@ -121,15 +131,18 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         _isReportingSuspended = false;
         _revokedUpTo = 0;
         _reportedTo = NodeSet.Empty;
-        // A suspected migration counts only if the view's protocol level has live migration, which is known only now.
+        // Mark the idle, stopped resources that are suspected of migrating here as Expected. This needs a protocol
+        // level with live migration, and the level is known only once there is a view.
         foreach (var resource in All)
             if (resource is { State: ResourceState.Stopped, CallId: 0 }
-                && GetStateWhenAbsent(resource) != resource.State)
+                && GetStateWhenAbsent(resource) == ResourceState.Expected)
                 EnterState(resource, ResourceState.Expected, effects);
         ReportAll(View.Coordinator, effects);
+        // From this protocol level on, the node keeps the definitions of its resources on disk.
         if (View.Level >= FeatureLevel.Definitions) OpenStore(effects);
     }
 
+    /// <summary>Switches to a new configuration, and suspends reports until <see cref="ResumeReporting"/>.</summary>
     public void ApplyConfiguration(ClusterConfiguration next, Effects effects)
     {
         RebuildForConfiguration(next, effects);
@@ -150,6 +163,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         _reportedTo = NodeSet.Empty;
     }
 
+    /// <summary>Records that the coordinator has revoked its actions that have not begun, and confirms that.</summary>
     public void OnRevokeActions(NodeId from, RevokeActions revoke, Effects effects)
     {
         if (!IsFromCoordinator(from, revoke.View)) return;
@@ -158,8 +172,9 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     }
 
     /// <summary>
-    /// False for an action that was revoked, or was planned with a configuration whose vital settings differ from this
-    /// node's. <c>Settings</c> is the hash of that configuration, or zero if an older coordinator sent none.
+    /// False for an action that was revoked, or was planned with a configuration that differs from this node's in a
+    /// vital setting, which is one that all nodes must share. <c>action.Settings</c> is the hash of the coordinator's
+    /// configuration, or zero if a coordinator of an older release sent none.
     /// </summary>
     public bool IsActionValid(RunAction action) => action.ActionId > _revokedUpTo
         && (action.Settings == 0 || SettingList.AgreeOnVital(action.Settings, _settingsHash));
@@ -204,12 +219,16 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         ReportStatus(orphan, effects);
     }
 
+    /// <summary>
+    /// Whether a message comes from the coordinator of the current view. Always false while reporting is suspended,
+    /// because no action is accepted then.
+    /// </summary>
     public bool IsFromCoordinator(NodeId from, ViewId view) =>
         View is not null && View.Id == view && View.Coordinator == from && !_isReportingSuspended;
 
     /// <summary>
-    /// Accepts an operator's request if it is the next in sequence. After a gap none is accepted; the view is then
-    /// renewed, and the operator's node asks again.
+    /// Accepts an operator's request unless its number shows that an earlier request was missed. After such a gap no
+    /// request is accepted; the view is then renewed, and the operator's node asks again.
     /// </summary>
     public bool TryAcceptRequest(NodeId from, IResourceRequest request)
     {
@@ -273,11 +292,13 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     public void EnterState(LocalResource resource, ResourceState state, Effects effects)
     {
         AssertLegalTransition(resource, state);
+
         if (resource.State == ResourceState.Stopping) StoppingCount--;
         if (state == ResourceState.Stopping) StoppingCount++;
         var wasExpected = resource.State == ResourceState.Expected;
         var wasOnlySuspected = resource.MayHaveUnrecordedMigration;
         resource.EnterState(state, effects);
+
         // The ExpectedRecord lists the resources that are migrating here, and is written when that list changes.
         // The exception is a suspected migration: the record is written only when the last suspicion is resolved.
         // An earlier write would list the remaining suspects, and the next incarnation would treat them as real
@@ -286,6 +307,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
             ? wasExpected && !All.Any(each => each.MayHaveUnrecordedMigration)
             : wasExpected || state == ResourceState.Expected;
         if (mustWriteRecord) effects.Write(BuildExpectedRecord());
+
         ReportStatus(resource, effects);
         // Where probing is disabled, the definition is stored only while the resource is not stopped.
         if (resource.IsProbingDisabled) StoreDefinition(resource, effects);
@@ -342,6 +364,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
            select resource.Definition.Id,
     ]);
 
+    /// <summary>Restores a resource's earlier failures, unless it has a fail count or a ban already.</summary>
     public void RestoreFailures(FailuresRecalled recalled, Effects effects)
     {
         if (Find(recalled.Resource) is not { FailCount: 0, Ban: ResourceBan.None } resource) return;
@@ -360,8 +383,9 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         if (View is null || _isReportingSuspended) return;
         if (resource.IsOrphan)
         {
-            // The successor's status depends on the orphan's. Part zero marks a single change, as opposed to a list.
+            // The successor's status depends on the orphan's, so report the successor too.
             if (resource.Successor is { IsOrphan: false } successor) ReportStatus(successor, effects);
+            // Part 0 marks a single change. The parts of a full report are numbered from 1.
             if (View.Level >= FeatureLevel.Definitions)
                 effects.Send(
                     View.Coordinator, new OrphanReport(View.Id, Part: 0, [BuildOrphanStatus(resource, View.Id)]));
@@ -376,16 +400,16 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     }
 
     /// <summary>
-    /// Whether some fencing level has cut all of the resource's storage paths. A partly executed level may have left it
-    /// a second path.
+    /// Whether all storage paths of the resource that one fencing level controls are cut. If only some devices of a
+    /// level have acted, the resource may still write through a second path.
     /// </summary>
     private bool IsStorageFenced(Resource resource) => Configuration.LevelsOf(Self).Any(
         level => level.PathsOf(resource) is { Count: > 0 } paths
             && paths.All(path => _storageCutBy.Any(device => device.Id == path.Id)));
 
     /// <summary>
-    /// Whether admission allows the resource to start. Only a group's first member needs it, so that a group that has
-    /// begun to run here is completed rather than stopped.
+    /// Whether this node's admission allows the resource to start. Only a group's first member needs the node to be
+    /// admitted, so that a group that has begun to run here is completed rather than stopped.
     /// </summary>
     private bool IsAdmitted(LocalResource resource) => _admission.IsAdmitted || resource.IsOrphan
         || GetGroup(resource.Definition.Index).Members[0].Index != resource.Definition.Index;
@@ -394,8 +418,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         Storage == StorageAccess.Open || !resource.Definition.RequiresUnfencing;
 
     /// <summary>
-    /// Returns the status to report. A resource that has lost its storage can do no harm, and is reported as stopped,
-    /// because it may run on another node by now. This node gets the storage back once the resource is really gone.
+    /// Returns the status to report: the resource's own status, adjusted for a running orphan, an overdue promotion
+    /// score, this node's admission, and its storage access.
     /// </summary>
     private ResourceStatus BuildStatus(LocalResource resource, ViewId view)
     {
@@ -412,8 +436,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         if (!IsAdmitted(resource)
             && status is { State: ResourceState.Stopped or ResourceState.Unknown, Ban: ResourceBan.None })
         {
-            // If admission has an obstacle, ban the resource here. Otherwise the node is about to be admitted, and
-            // the state Unknown makes the coordinator wait with planning.
+            // This node is not admitted. If an obstacle prevents its admission, ban the resource here. Without an
+            // obstacle the node is about to be admitted, and the state Unknown makes the coordinator wait for that.
             var hasObstacle = _admission.Obstacle != "";
             if (hasObstacle) return status with { Ban = ResourceBan.Here, Reason = _admission.Obstacle };
             if (_hasQuorum) return status with { State = ResourceState.Unknown };
@@ -434,6 +458,9 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         var mayStillWrite = status.State != ResourceState.Stopped && !IsStorageFenced(resource.Definition);
         if (mayStillWrite) return status with { MayBeFenced = Storage == StorageAccess.Unclear };
         Invariant.That(Storage != StorageAccess.Open);
+
+        // A resource that has lost its storage can do no harm, and may run on another node by now. So report it as
+        // stopped. This node gets the storage back once the resource is really gone.
         const string reason = "has no access to its storage";
         return new ResourceStatus(ResourceState.Stopped, FailCount: 0, ResourceBan.Here, status.ActionId, reason);
     }
@@ -441,10 +468,10 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     private OrphanStatus BuildOrphanStatus(LocalResource orphan, ViewId view)
     {
         Invariant.That(orphan.OrphanDependencies is not null);
-        // An orphan that is left running, or was removed from the table, counts as stopped. An orphan counts as unknown
-        // while its successor's first probe may still adopt the running instance.
         ResourceState state;
+        // An orphan that is deliberately left running, or that this node has already forgotten, counts as stopped.
         if (!IsStoppedOnDeletion(orphan) || FindByNumber(orphan.Number) is null) state = ResourceState.Stopped;
+        // The successor links back to the orphan until its first probe, which may adopt the running instance.
         else if (orphan.Successor?.Predecessor == orphan) state = ResourceState.Unknown;
         else state = BuildStatus(orphan, view).State;
         var fencesOnFailedStop = orphan.Definition.OnFail.Stop != OnFail.Block;
@@ -474,25 +501,33 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         var orphanCount = ReportOrphans(to, View, effects);
         do
         {
-            // Reuse the last array if nothing changed: the coordinator often asks for what was just sent, and most
-            // views change nothing here.
             var count = Math.Min(Count - firstIndex, NodeReport.MaxStatuses);
-            var statuses = _lastStatuses.Length == count ? _lastStatuses : new NamedStatus[count];
-            for (var i = 0; i < count; i++)
-            {
-                var status =
-                    new NamedStatus(this[firstIndex + i].Definition.Id, BuildStatus(this[firstIndex + i], View.Id));
-                if (status == statuses[i]) continue;
-                // Copy before the first change, because an earlier message may still hold the last array.
-                if (statuses == _lastStatuses) statuses = [.. _lastStatuses];
-                statuses[i] = status;
-            }
-
+            var statuses = BuildReportPart(firstIndex, count, View.Id);
             _lastStatuses = statuses;
             effects.Send(to, new NodeReport(View.Id, firstIndex, statuses, _settingsHash, orphanCount));
             firstIndex += statuses.Length;
         }
         while (firstIndex < Count);
         Invariant.That(firstIndex == Count); // The coordinator waits for the last part.
+    }
+
+    /// <summary>
+    /// Returns the statuses for one part of a full report. Returns the last array again if nothing has changed, which
+    /// is common: the coordinator often asks for what was just sent, and most views change nothing here.
+    /// </summary>
+    private NamedStatus[] BuildReportPart(int firstIndex, int count, ViewId view)
+    {
+        var statuses = _lastStatuses.Length == count ? _lastStatuses : new NamedStatus[count];
+        for (var i = 0; i < count; i++)
+        {
+            var resource = this[firstIndex + i];
+            var status = new NamedStatus(resource.Definition.Id, BuildStatus(resource, view));
+            if (status == statuses[i]) continue;
+            // Copy before the first change, because an earlier message may still hold the last array.
+            if (statuses == _lastStatuses) statuses = [.. _lastStatuses];
+            statuses[i] = status;
+        }
+
+        return statuses;
     }
 }

@@ -10,6 +10,8 @@ namespace Ocf.Resources;
 /// <remarks>
 /// An arbitrated ticket is one that a site holds by a lease. A "binding" says that one resource needs one such ticket,
 /// either to run at all or only to be promoted. An "orphan" is a deleted resource that has not stopped yet.
+/// A lease is <c>Held</c> while this site may use the ticket, <c>Draining</c> while the ticket is being revoked or
+/// handed over, and <c>Pending</c> while this node has yet to learn whether its site has the ticket.
 /// </remarks>
 internal sealed class LocalTicketTracker(LocalResourceRegistry resources)
 {
@@ -17,8 +19,8 @@ internal sealed class LocalTicketTracker(LocalResourceRegistry resources)
     // or stopped.
     private readonly SortedSet<int> _mayBePromoted = [];
 
-    // By resource number: the resource's Generation, which grows with each change of its state, when another probe was
-    // last scheduled. It limits the probes to one for each generation.
+    // By resource number: the value of the resource's Generation when another probe was last scheduled. Generation
+    // counts the changes of the resource's state, so at most one probe is scheduled for each change.
     private readonly SortedDictionary<int, long> _reprobeGenerations = [];
     private IReadOnlyList<TicketLease> _leases = [];
     private TicketBinding[] _bindings = [.. TicketBinding.ListAll(resources.Configuration)];
@@ -122,7 +124,7 @@ internal sealed class LocalTicketTracker(LocalResourceRegistry resources)
     /// Schedules another probe for each failed, unmanaged resource whose ticket is being revoked or handed over
     /// (Draining). The ticket may be released only once the resource is known to be stopped. Under maintenance nothing
     /// stops a failed resource, so only another probe can show that
-    /// (scenario a-failed-probe-under-maintenance-does-not-keep-a-revoked-ticket).
+    /// (scenario <c>a-failed-probe-under-maintenance-does-not-keep-a-revoked-ticket</c>).
     /// </summary>
     private void ScheduleProbes(Effects effects)
     {
@@ -148,11 +150,12 @@ internal sealed class LocalTicketTracker(LocalResourceRegistry resources)
         resources.Find(binding.Resource.Id) ?? resources.FindOrphan(binding.Resource.Id);
 
     /// <summary>Returns the bound resource if it may be active in the role that needs the ticket; else null.</summary>
-    private LocalResource? FindActiveResource(TicketBinding binding) =>
-        FindResource(binding) is { State: not ResourceState.Stopped } resource
-        && (!binding.IsPromotedOnly || _mayBePromoted.Contains(resource.Number))
-            ? resource
-            : null;
+    private LocalResource? FindActiveResource(TicketBinding binding)
+    {
+        if (FindResource(binding) is not { State: not ResourceState.Stopped } resource) return null;
+        var mayNeedTicket = !binding.IsPromotedOnly || _mayBePromoted.Contains(resource.Number);
+        return mayNeedTicket ? resource : null;
+    }
 
     private TicketLease? FindLease(TicketBinding binding) =>
         _leases.FirstOrDefault(lease => lease.Ticket == binding.Ticket);

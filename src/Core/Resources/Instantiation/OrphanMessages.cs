@@ -7,7 +7,9 @@ namespace Ocf.Resources;
 /// <summary>
 /// The status of an orphan: an instance of a resource that has been deleted. It is reported as stopped when it is gone.
 /// </summary>
-/// <remarks>The texts are limited in bytes, so their bound allows four bytes for each character.</remarks>
+/// <remarks>
+/// <c>MaxReason</c> counts characters and <c>Max</c> counts bytes. A character has up to four bytes in UTF-8.
+/// </remarks>
 /// <param name="Fences">Whether the node is to be fenced if the stop fails.</param>
 [Wire, Since(FeatureLevel.Definitions)]
 internal sealed partial record OrphanStatus(
@@ -51,7 +53,9 @@ internal sealed partial record StopOrphan(ViewId View, [Max(WireBounds.Id)] stri
     public static AgentAction? GetNextAction(ResourceState state) => state switch
     {
         ResourceState.Promoted => AgentAction.Demote,
+        // Departed: the orphan has migrated away, and what is left here must be stopped.
         ResourceState.Started or ResourceState.Failed or ResourceState.Departed => AgentAction.Stop,
+        // Expected: the orphan may arrive by live migration, so first find out whether it runs.
         ResourceState.Expected => AgentAction.Monitor,
         _ => null,
     };

@@ -23,12 +23,18 @@ internal sealed partial record ProbesWanted(
     public override Channel Channel => Channel.Repeated;
 
     /// <summary>
-    /// Returns what will be unmanaged or under maintenance on the given node, once its log has the command.
+    /// Returns what will be unmanaged or under maintenance on the receiving node, once the command has reached it.
     /// </summary>
-    public CareChanged GetManagementState(LocalResourceRegistry localResources) => new(
-        [.. localResources.Configuration.Groups.Select(IsManaged)],
-        localResources.Configuration.Properties.MaintenanceMode
-            || Maintenance.Contains(localResources.Self)) { Maintenance = Maintenance };
+    public CareChanged GetManagementState(LocalResourceRegistry localResources)
+    {
+        var configuration = localResources.Configuration;
+        var isNodeUnderMaintenance =
+            configuration.Properties.MaintenanceMode || Maintenance.Contains(localResources.Self);
+        return new CareChanged([.. configuration.Groups.Select(IsManaged)], isNodeUnderMaintenance)
+        {
+            Maintenance = Maintenance,
+        };
+    }
 
     /// <summary>The cluster file's setting (<c>group.IsManaged</c>) applies unless a command overrides it.</summary>
     private bool IsManaged(ResourceGroup group) =>
@@ -36,7 +42,8 @@ internal sealed partial record ProbesWanted(
 }
 
 /// <summary>
-/// The answer to <see cref="ProbesWanted"/>. The reports sent before it already show every probe that has begun.
+/// The answer to <see cref="ProbesWanted"/>. Before it answers, the node has sent the coordinator status reports that
+/// show every probe it has begun.
 /// </summary>
 [Wire(7, 31), Since(FeatureLevel.Reprobes)]
 internal sealed partial record ProbesBegun(ViewId View, long Round) : Message

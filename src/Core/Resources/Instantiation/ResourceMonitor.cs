@@ -79,6 +79,7 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
     /// <summary>Records an agent's reply in the resource's trace, before the reply changes the state.</summary>
     public void TraceReply(Instant now, LocalResource resource, AgentReply reply, Effects effects)
     {
+        // A result is healthy if the action succeeded, or if a monitor found the resource running or rightly absent.
         Invariant.That(resource.CallId == reply.Id);
         var isMonitor = resource.CallAction == AgentAction.Monitor;
         var isAbsentAsExpected = !resource.State.IsRunning() && AgentVerdict.IsAbsent(reply);
@@ -90,17 +91,20 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
         if (resource.IsOrphan || isReloadDeclined) return;
         // Healthy results are traced only while a client follows a trace.
         if (isHealthy && _traces is not { HasFollowers: true }) return;
+
         var text = hasSucceeded
             ? $"{resource.CallAction.Word()} succeeded"
             : AgentVerdict.Describe(resource.CallAction, reply);
-        var depth =
-            isMonitor && resource.State.IsRunning() ? resource.Monitors[resource.Monitors.CurrentMonitor].Depth : 0;
+        // The check depth (OCF_CHECK_LEVEL) tells the monitors of a running resource apart.
+        var isMonitorOfRunningResource = isMonitor && resource.State.IsRunning();
+        var depth = isMonitorOfRunningResource ? resource.Monitors[resource.Monitors.CurrentMonitor].Depth : 0;
         if (depth > 0) text += $" (depth {depth.ToString(CultureInfo.InvariantCulture)})";
         Traces.Add(resource.Number, new TraceEntry(ToUnixMilliseconds(now), !isHealthy, text, reply.Output), effects);
     }
 
     /// <summary>
-    /// Reports changes of health, and handles the failure or the monitors that were waiting for the agent.
+    /// Does what is waiting for a resource: reports a change of its health and then, if its agent is free, applies a
+    /// queued failure and runs the monitors that are due.
     /// </summary>
     public void Advance(LocalResource resource, Effects effects)
     {
@@ -114,6 +118,7 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
         {
             health.PendingFailure = null;
             effects.Raise(failure with { Resource = resource.Definition.Index });
+            // A program that reported FailedHere has asked for the resource to be moved off this node.
             var ban = failure.LeavesNode ? ResourceBan.Here : ResourceBan.None;
             MonitorResultHandler.ApplyMonitorFailure(
                 resources, resource, failure.Reason, failedAction: null, ban, effects);
@@ -156,9 +161,11 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
                 resource.Health?.OnGraceOver(over);
                 break;
             case NoReportDue due when due.Generation == resource.Generation:
+                // The program's heartbeat (a health report) is due. The check returns true if it has stopped.
                 Invariant.That(resource.Health is not null);
                 var index = resource.Definition.Index;
-                if (resource.Health.RecordHeartbeatCheck(due, !resources.IsMonitored(index), effects))
+                var isUnmonitored = !resources.IsMonitored(index);
+                if (resource.Health.RecordHeartbeatCheck(due, isUnmonitored, effects))
                     QueueFailure(now, new FailureNoticed(index, "its heartbeat has stopped"), effects);
                 break;
         }
@@ -173,8 +180,8 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
     private void OnProcessEnded(Instant now, LocalResource resource, ResourceProcessEnded ended, Effects effects)
     {
         Invariant.That(ended.Resource == resource.Definition.Id);
-        // ended.Call is the agent call during which the host began to watch the process. A later call, such as a stop,
-        // may have ended the process on purpose.
+        // ended.Call is the agent call during which the host began to watch the process. LastChangingCallId is the last
+        // call other than a monitor. If that call is later, such as a stop, it may have ended the process on purpose.
         var mayBeCausedByAgent = ended.Call < resource.LastChangingCallId;
         if (mayBeCausedByAgent || !resource.State.IsRunning()) return;
         var watchesProcess = resource.Definition.Watch.IsPassive;
@@ -208,6 +215,7 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
         if (isAboutEarlierInstance || resource.Health is not { } health) return HealthOutcome.NotRunning;
         if (report.Instance is { } reportedInstance && reportedInstance != health.InstanceNumber)
             return HealthOutcome.NotRunning;
+
         var singleLineReason = string.Concat(report.Reason.Select(static each => char.IsControl(each) ? ' ' : each));
         var reason = ResourceStatus.TruncateReason(
             singleLineReason == "" ? "reported by its program" : $"reported: {singleLineReason}");

@@ -73,7 +73,10 @@ public enum ResourceBan
 {
     None,
 
-    /// <summary>This node cannot run it: a failed start, or exit code 2, 4 or 5.</summary>
+    /// <summary>
+    /// This node cannot run it: a start has failed, or the agent has exited with code 2 (invalid arguments), 4 (no
+    /// permission) or 5 (not installed).
+    /// </summary>
     Here,
 
     /// <summary>No node can run it: exit code 6, which means that its parameters are invalid.</summary>
@@ -83,11 +86,15 @@ public enum ResourceBan
 /// <summary>One resource on one node, as that node reports it.</summary>
 /// <param name="ActionId">The last action of the current view's coordinator that the node has accepted.</param>
 /// <param name="Reason">Why it last failed, as text.</param>
-/// <param name="Demands">The recovery that its failures require beyond a new start.</param>
+/// <param name="Demands">The recovery (<c>on-fail</c>) that its failures require, beyond a new start.</param>
 /// <param name="IsDegraded">It runs, but is degraded; the reason has the details.</param>
-/// <param name="Failed">The action that failed last; absent if none did, or a watch has found the failure.</param>
+/// <param name="Failed">
+/// The action that failed last; null if none did, or if the failure was found by something other than an agent action.
+/// </param>
 /// <param name="IsOutdated">The instance has another agent or other parameters than are configured now.</param>
-/// <param name="MayBeFenced">A fence device does not say whether the instance still has its storage.</param>
+/// <param name="MayBeFenced">
+/// The instance may have lost its storage to fencing: a fence device does not say whether it still has access.
+/// </param>
 /// <param name="FailedAt">The time of the last failure, in seconds since 1970; zero if unknown.</param>
 /// <param name="IsFailedPrimary">It has failed in the promoted role, and its demotion has not ended.</param>
 /// <param name="HasOverdueScore">Its agent has set a promotion score that the log has not committed in time.</param>
@@ -123,8 +130,8 @@ public readonly partial record struct ResourceStatus(
     public bool IsAtRest => State != ResourceState.Unknown && !State.IsChanging();
 
     /// <summary>
-    /// Whether a probe is in progress. The state Unknown means that, unless the agent could not be launched. Any other
-    /// failure in <c>Failed</c> is from before the probe
+    /// Whether a probe is in progress. That is so in the state Unknown, unless the probe's agent could not be launched.
+    /// Any other failure in <c>Failed</c> dates from before the probe, and is ignored here
     /// (scenario <c>a-failed-instance-outlasts-its-user-while-another-is-probed</c>).
     /// </summary>
     internal bool IsBeingProbed => State == ResourceState.Unknown && Failed?.Outcome != AgentOutcome.CouldNotRun;

@@ -50,10 +50,18 @@ internal sealed class StopOrder
         IsDemotion: action is "promote" or "demote");
 
     /// <summary>Returns the edges within a group: each member goes down before the member that precedes it.</summary>
-    private static IEnumerable<StopEdge> GetEdges(ResourceGroup group) =>
-        from member in @group.Members.Skip(1)
-        from isDemotion in @group.IsPromotable ? (bool[])[false, true] : [false]
-        select new StopEdge(new(member.Index, isDemotion), new(member.Index - 1, isDemotion), IsMandatory: true);
+    private static IEnumerable<StopEdge> GetEdges(ResourceGroup group)
+    {
+        foreach (var member in group.Members.Skip(1))
+        {
+            var stop = new StopStep(member.Index);
+            var precedingStop = new StopStep(member.Index - 1);
+            yield return new StopEdge(stop, precedingStop, IsMandatory: true);
+            if (!group.IsPromotable) continue;
+            yield return new StopEdge(
+                stop with { IsDemotion = true }, precedingStop with { IsDemotion = true }, IsMandatory: true);
+        }
+    }
 
     /// <summary>Returns the edges of an order constraint. A group stops from its last member to its first.</summary>
     private IEnumerable<StopEdge> GetEdges(OrderConstraint order)

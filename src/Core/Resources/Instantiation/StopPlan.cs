@@ -47,7 +47,8 @@ internal sealed class StopPlan(
 
     /// <summary>Adds a step, and the steps of the resources that must go down before it.</summary>
     /// <param name="isUrgent">
-    /// Another site is about to start the resource. So neither a failed stop nor maintenance holds it back.
+    /// True if another site is about to start the resource, so that neither a failed stop nor maintenance may hold the
+    /// step back.
     /// </param>
     public void Add(StopStep step, bool isUrgent = false)
     {
@@ -57,8 +58,8 @@ internal sealed class StopPlan(
         var mayBeStopped = subject.IsManaged || isUrgent;
         if (isAlreadyPlanned || !mayBeStopped) return;
         _urgencies[step.Index] = urgency;
-        // Add the resource's other step too: a stop requires a demotion first, and only a stop proves that a failed
-        // instance has given up its role.
+        // Add the resource's other step too. A stop always needs the demotion first. A demotion needs the stop only if
+        // the instance has failed, because then only a stop proves that it has given up its role.
         var hasFailed = subject.State is ResourceState.Failed or ResourceState.StopFailed;
         if (!step.IsDemotion || hasFailed) Add(step with { IsDemotion = !step.IsDemotion }, isUrgent);
         // Add the predecessors only if the step has work to do, and the resource's state is known.

@@ -31,15 +31,22 @@ internal readonly record struct TicketLease(string Ticket, LeaseState State, Ins
 internal sealed record TicketLeasesChanged(IReadOnlyList<TicketLease> Leases) : Event;
 
 /// <summary>
-/// Raised by the executor with the arbitrated tickets for which no resource is active on this node, and none can start.
-/// A held ticket is never idle, because a start may be queued at the same time as its revocation.
+/// Raised by the resource executor to report which arbitrated tickets this node no longer uses. <c>Tickets</c> lists
+/// the idle ones: none of their resources is active on this node, and none can start. A ticket whose lease is
+/// <see cref="LeaseState.Held"/> is never idle, because a start may be queued just as the ticket is revoked.
 /// </summary>
 internal sealed record TicketsIdle(IReadOnlyList<string> Tickets) : Event
 {
-    /// <summary>The pending tickets of which a resource runs on this node, in the role that needs them.</summary>
+    /// <summary>
+    /// The tickets whose lease is <see cref="LeaseState.Pending"/>, although a resource already runs on this node in
+    /// the role that needs the ticket.
+    /// </summary>
     public IReadOnlyList<string> Running { get; init; } = [];
 
-    /// <summary>While this node leaves: the tickets of which no resource is active on it, held or not.</summary>
+    /// <summary>
+    /// The tickets that have no active resource on this node, even if their lease is held. Empty unless this node is
+    /// leaving the cluster.
+    /// </summary>
     public IReadOnlyList<string> Stopped { get; init; } = [];
 }
 
@@ -52,8 +59,8 @@ internal sealed record TicketsIdle(IReadOnlyList<string> Tickets) : Event
 /// </param>
 /// <param name="IsServing">All enabled resources of the ticket are running.</param>
 /// <param name="MayMove">
-/// Whether the ticket may move to another site. It may if no resource is down because an operator wants it so, and this
-/// site is able to stop the running resources.
+/// Whether the ticket may move to another site. That requires that no resource of the ticket is down at an operator's
+/// request, and that this site is able to stop the running ones.
 /// </param>
 internal readonly record struct TicketUse(
     string Ticket, int Shortfall, string Missing = "", bool IsServing = false, bool MayMove = false)

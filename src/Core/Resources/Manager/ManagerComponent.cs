@@ -16,10 +16,8 @@ namespace Ocf.Resources;
 /// No action sent in one view is remembered in the next: each view begins with full reports, in which actions still
 /// under way show as Starting or Stopping. A coordinator may therefore die between any two steps.
 /// <para>
-/// This folder holds the manager. <c>ManagerComponent</c> passes its inputs to the classes of the subfolders.
-/// <c>Coordinator</c> runs the control loop, <c>MemberReports</c> collects what runs, and <c>PendingActionTracker</c>
-/// tracks the requested actions. <c>OperatorCommandForwarder</c> serves operators, <c>Departure</c> handles a clean
-/// shutdown, and <c>Forecast</c> predicts what the cluster would do.
+/// <c>Coordinator</c> runs the control loop, and <c>OperatorCommandForwarder</c> serves operators' commands. The other
+/// parts each handle one concern, such as a clean shutdown, the loss of quorum or a full disk.
 /// </para>
 /// </remarks>
 internal sealed class ManagerComponent : IComponent
@@ -99,8 +97,8 @@ internal sealed class ManagerComponent : IComponent
     ];
 
     /// <summary>
-    /// Routes an input to the part that handles it. Where the result of a handler guards <c>InvalidatePlan</c>, true
-    /// means that an input of the planner has changed. <see cref="AfterStep"/> then plans again.
+    /// Routes an input to the part that handles it. Several handlers return true if an input of the planner has
+    /// changed. The plan is then invalidated, and <see cref="AfterStep"/> plans again.
     /// </summary>
     public void Step(in Input input, Effects effects)
     {
@@ -287,8 +285,8 @@ internal sealed class ManagerComponent : IComponent
     public void AfterStep(Instant now, Effects effects)
     {
         _coordinator.PlanIfOutdated(effects);
-        // A node that has used up its disk reserve leaves, unless no other node could run the resources. Emptied holds
-        // the nodes that are on standby or locked.
+        // A node that has used up its reserve of disk space leaves, unless no other node could run the resources. Nodes
+        // with a full disk cannot, and nor can the "emptied" nodes, which are on standby or locked.
         var mustLeaveForSpace = _localDisk.IsReserveSpent
             && !HasLeft
             && LocalDiskMonitor.CanOthersServe(_view, _coordinator.Disks.Full, _decisions.State.Emptied);
@@ -303,8 +301,8 @@ internal sealed class ManagerComponent : IComponent
 
     private void TryFinishLeaving(Effects effects)
     {
-        // A node whose client stops the cluster leaves last. If two nodes do that, they would wait for each other, so
-        // the one with the higher number does not wait.
+        // A node whose client has asked to stop the whole cluster leaves last. If two nodes have such a client, they
+        // would wait for each other, so the node with the higher number does not wait.
         var awaitsOthers = _commands.IsAwaitingOtherNodes && !_leaveCommands.IsAwaitedByLowerNode;
         var hasLeft = _coordinator.Departure.TryFinish(awaitsOthers, effects);
         if (hasLeft) _commands.OnLeft(effects);

@@ -41,7 +41,7 @@ internal sealed class OptionTable<TOwner>(string section, TOwner defaults)
 
     /// <summary>
     /// Returns the options that are not at their default, as meta attributes of a CIB (Pacemaker's configuration). It
-    /// omits the summed options, for which a CIB has one value per group.
+    /// omits the options with the trait <see cref="OptionTraits.Summed"/>, for which a CIB has one value per group.
     /// </summary>
     public IEnumerable<(string Name, string Value)> ToMetaAttributes(TOwner owner) =>
         from option in FindDifferingOptions(owner, defaults)
@@ -110,10 +110,12 @@ internal abstract record OptionType
 /// <summary>An option type with a C# type, so that the compiler checks that a table row fits its property.</summary>
 internal abstract record OptionType<TValue> : OptionType;
 
+/// <summary>True or false.</summary>
 internal sealed record FlagType : OptionType<bool>;
 
 internal sealed record TextType : OptionType<string>;
 
+/// <summary>A placement score, which may be infinite.</summary>
 internal sealed record ScoreType : OptionType<int>;
 
 internal sealed record NumberType(int Min, int Max) : OptionType<int>;

@@ -25,7 +25,8 @@ public static class ParameterName
         foreach (var character in name)
             if (!char.IsAsciiLetterOrDigit(character) && character != '_')
                 return false;
-        return name is [not (>= '0' and <= '9'), ..];
+        var startsWithNonDigit = name is [not (>= '0' and <= '9'), ..];
+        return startsWithNonDigit;
     }
 
     /// <inheritdoc cref="Secrets.IsSuspectName"/>

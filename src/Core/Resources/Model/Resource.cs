@@ -50,11 +50,12 @@ public sealed record Resource(
     /// </summary>
     public bool Started { get; init; } = true;
 
-    /// <summary>What this member adds to <see cref="ResourceGroup.Stickiness"/> while it runs.</summary>
+    /// <summary>What this resource adds to its <see cref="ResourceGroup.Stickiness"/> while it runs.</summary>
     public int Stickiness { get; init; }
 
     /// <summary>
-    /// If false, the resource is stopped rather than moving the resources that it runs with (<c>critical</c>).
+    /// If false (<c>critical: false</c>), the resource is stopped where it would otherwise force the resources with
+    /// which it is colocated to move.
     /// </summary>
     internal bool IsCritical { get; init; } = true;
 
@@ -115,7 +116,7 @@ public sealed record Resource(
     /// <summary>
     /// Whether this is a system service whose configuration explicitly sets <c>migration-threshold</c> to no limit.
     /// <see cref="MigrationThreshold"/> cannot show this, because it is zero both for no limit and for an absent key.
-    /// Both must stay zero, because released versions compute the same configuration hash for the two cases.
+    /// It must stay zero in both cases, or the configuration's hash would differ from that of released versions.
     /// </summary>
     internal bool RestartsWithoutLimit { get; init; }
 

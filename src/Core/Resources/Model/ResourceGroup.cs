@@ -49,8 +49,9 @@ public sealed record ResourceGroup(
     internal bool StaysUnpromoted { get; init; }
 
     /// <summary>
-    /// The number of leading members that influence the group's node. The first member always counts, and the count
-    /// stops at the first later member that is not critical. In a clone, all members count.
+    /// The number of leading members that influence the group's node. A member that is not critical
+    /// (<c>critical: false</c>) is stopped rather than forcing others to move. So the count ends at the first such
+    /// member. The group's first member always counts, and in a clone all members do.
     /// </summary>
     internal int CriticalMemberCount
     {
@@ -105,6 +106,7 @@ public sealed record ResourceGroup(
     /// Why a member cannot be live-migrated although it has <c>allow-migrate</c>; null if all such members can.
     /// </summary>
     public string? MigrationObstacle => this switch
+        // In these messages, "moves alive" means "is live-migrated".
     {
         _ when !Members.Any(member => member.AllowsMigration) => null,
         { Instance: not null } => "no instance of a globally unique clone or of a bundle moves alive",

@@ -6,9 +6,15 @@ namespace Ocf.Resources;
 /// configuration). A new option needs a property, a row, and the code that obeys it.
 /// <para>
 /// Each row gives the option's key, its type, a getter, a function that returns a copy with a new value, the
-/// description for users, and its traits. <c>Vital</c> means that nodes must agree on the option, and
-/// <c>AlwaysListed</c> that it is part of the configuration's hash even at its default.
+/// description for users, and its traits. The traits are:
 /// </para>
+/// <list type="bullet">
+/// <item><c>Vital</c>: nodes must agree on the option.</item>
+/// <item><c>AlwaysListed</c>: the option is part of the configuration's hash even at its default.</item>
+/// <item><c>Summed</c>: the values of a group and of its first member are added up.</item>
+/// <item><c>DerivedDefault</c>: the default depends on another setting.</item>
+/// <item><c>NotImported</c>: the name means something else or nothing to Pacemaker, so an import drops it.</item>
+/// </list>
 /// </summary>
 internal static class ResourceOptions
 {
@@ -24,6 +30,7 @@ internal static class ResourceOptions
         ("Started", true, "The resource runs."),
         ("Stopped", false, "The resource stays stopped until an operator enables it."))
     {
+        // Pacemaker has these values too, but Ocf does not support them here.
         Unsupported = ["Promoted", "Unpromoted"],
     };
 
@@ -37,6 +44,7 @@ internal static class ResourceOptions
         Unsupported = ["Promoted"],
     };
 
+    // What must have been cut off from a lost node before the resource may start elsewhere.
     private static readonly ChoiceType<Requirement> RequirementChoices = new(
         ("unfencing", Requirement.Unfencing, "Its shared storage. The resource starts only on a node that has it."),
         ("network", Requirement.Network, "Its network, as for an address."),
@@ -181,6 +189,7 @@ internal static class ResourceOptions
             "Whether the agents are notified before and after instances start, stop or change their role.",
             OptionTraits.Vital);
 
+    /// <summary>The options for the processes that run the resource's agent.</summary>
     public static OptionTable<ProcessOptions> Process { get; } = new OptionTable<ProcessOptions>(
         "process", ProcessOptions.None)
         .Add(
@@ -195,6 +204,7 @@ internal static class ResourceOptions
             "An action waits while so many ordered actions of the same agent are under way on its node. All "
             + "services of systemd count as one agent, and so do all init scripts.");
 
+    /// <summary>The options that tune the monitor action, or detect failures by other means.</summary>
     public static OptionTable<WatchOptions> Watch { get; } = new OptionTable<WatchOptions>("watch", WatchOptions.None)
         .Add(
             "start-grace", Duration, owner => owner.StartGrace, (owner, value) => owner with { StartGrace = value },

@@ -1,9 +1,9 @@
 namespace Ocf.Resources;
 
 /// <summary>
-/// Computes the weight that a running group adds to its partition's claim at a witness (paper 4.2.4). Priorities count
-/// first, then the services that would have to fail over, and last the instances of clones, which may run in the other
-/// partition too.
+/// Computes the weight of a running group (paper 4.2.4). A witness prefers the partition whose groups have the greater
+/// total weight. The groups' priorities matter most. Next comes the number of services that would have to fail over.
+/// Instances of clones matter least, because they may run in the other partition too.
 /// </summary>
 internal static class ServiceWeight
 {

@@ -61,7 +61,8 @@ public static class FencingNeed
         var priorityBalance = 0L;
         foreach (var group in configuration.Groups)
         {
-            // Skip disabled groups, and clones without roles. For a clone with roles, HomesOf is where it is promoted.
+            // Skip disabled groups, and clones that cannot be promoted. HomesOf returns the members on which a group
+            // runs or, for a promotable clone, on which it is promoted.
             if (!situation.IsWanted[group.Index] || group.CloneOptions is { IsPromotable: false }) continue;
             priorityBalance += situation.HomesOf(group).IsEmpty ? -group.Priority : group.Priority;
         }
@@ -108,7 +109,10 @@ public static class FencingNeed
                 membersToFence |= situation.Table.BeyondRepair(members[i].Index) - situation.Maintenance;
         }
 
+
+        // An orphan is a resource that was deleted from the configuration, but has not been stopped yet.
         foreach (var orphan in OrphanStopPlanner.FindOrphansRequiringFencing(situation)) membersToFence += orphan.Node;
+
         var nodesWithoutTicket = NodeSet.Empty;
         foreach (var ticket in situation.Configuration.Tickets)
             nodesWithoutTicket |= FindMembersRunningWithoutTicket(ticket, situation);

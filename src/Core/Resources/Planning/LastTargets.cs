@@ -12,8 +12,9 @@ internal sealed class LastTargets(int groupCount)
     public IReadOnlyList<NodeId?> NodeByGroup => _nodeByGroup;
 
     /// <summary>
-    /// Whether new placements are too early to remember. After a configuration change, a group's first node is fixed
-    /// only when all nodes have the change and have probed. Otherwise the quickest nodes would get all new resources.
+    /// Whether the nodes chosen by the current plan should not be remembered yet. That is so after a configuration
+    /// change, until all nodes have applied the change and have probed their resources. Otherwise all new resources
+    /// would stay with the nodes that were quickest.
     /// </summary>
     public static bool AreProvisional(in Situation situation)
     {
@@ -28,12 +29,13 @@ internal sealed class LastTargets(int groupCount)
     public void OnReconfigured(ClusterConfiguration previous, ClusterConfiguration next)
     {
         Invariant.That(_nodeByGroup.Length == previous.Groups.Count);
-        _nodeByGroup =
-            [.. next.Groups.Select(group =>
-                previous.FindGroup(group.Id) is >= 0 and var previousIndex ? _nodeByGroup[previousIndex] : null)];
+        _nodeByGroup = [.. next.Groups.Select(group => FindRememberedNode(previous.FindGroup(group.Id)))];
         for (var i = 0; i < _nodeByGroup.Length; i++)
             if (_nodeByGroup[i] is { } node && !next.AllNodes.Contains(node))
                 _nodeByGroup[i] = null;
+
+        // The index is -1 for a group that the previous configuration lacks.
+        NodeId? FindRememberedNode(int previousIndex) => previousIndex >= 0 ? _nodeByGroup[previousIndex] : null;
     }
 
     /// <summary>
@@ -43,8 +45,8 @@ internal sealed class LastTargets(int groupCount)
     public void Record(in Situation situation, Plan plan)
     {
         Invariant.That(plan.Targets.Length == _nodeByGroup.Length);
-        // A placement is also provisional right after a configuration change, while nodes that were never seen still
-        // have time to show up.
+        // A placement is also provisional if this node has just learnt of a new revision, and the plan still waits for
+        // nodes that were never seen.
         var isProvisional = AreProvisional(situation)
             || (situation.Configuration.Agreed.IsNew && !plan.AwaitedUnseen.IsEmpty);
         for (var i = 0; i < _nodeByGroup.Length; i++)

@@ -7,6 +7,16 @@ namespace Ocf.Resources;
 /// Adds what a live migration needs beyond the scheduler's steps (paper 4.4.5). The target is told to expect the
 /// resource before it leaves the source, and the target of an abandoned migration is probed to learn what has arrived.
 /// </summary>
+/// <remarks>
+/// A migration from n1 to n2 has these steps:
+/// <list type="number">
+/// <item><c>Expect</c> on n2, which calls no agent, and puts the resource there in the state <c>Expected</c>.</item>
+/// <item><c>MigrateTo</c> on n1, after which the resource there is <c>Departed</c>.</item>
+/// <item><c>MigrateFrom</c> on n2, which completes the migration.</item>
+/// <item>A stop on n1, which cleans up what is left there.</item>
+/// </list>
+/// An action's <c>Peer</c> is the node at the other end of the migration.
+/// </remarks>
 internal static class LiveMigration
 {
     /// <summary>
@@ -14,7 +24,7 @@ internal static class LiveMigration
     /// </summary>
     public static void AdjustActions(List<PlannedAction> actions, in Situation situation, StepTracker steps)
     {
-        // Otherwise a resource that may be arriving somewhere would be overlooked.
+        // Every member must have reported its resources, or a resource that is arriving there would be overlooked.
         Invariant.That(situation.Reported == situation.Members);
         for (var i = 0; i < actions.Count; i++)
         {
@@ -49,7 +59,7 @@ internal static class LiveMigration
     {
         var table = situation.Table;
         var resource = step.Resource;
-        // Only steps of settled instances are held back. The others finish a migration or a recovery.
+        // Only steps of started or stopped instances are held back. Any other step finishes a migration or a recovery.
         if (table[step.Node, resource].State is not (ResourceState.Started or ResourceState.Stopped)) return true;
         var leftovers = table.In(resource, ResourceState.Departed) | table.In(resource, ResourceState.Stopping);
         if (step.Action != AgentAction.MigrateTo) return leftovers.IsEmpty;
@@ -66,16 +76,20 @@ internal static class LiveMigration
     /// </summary>
     private static PlannedAction PrepareDeparture(in PlannedAction step, in Situation situation, StepTracker steps)
     {
-        var arrivals = steps.GetNodesAwaiting(AgentAction.MigrateFrom, step.Resource);
-        var expecting = arrivals & situation.Table.In(step.Resource, ResourceState.Expected);
-        var target = (expecting.IsEmpty ? arrivals : expecting).Lowest;
+        // Of the planned targets, prefer one that already expects the resource.
+        var plannedTargets = steps.GetNodesAwaiting(AgentAction.MigrateFrom, step.Resource);
+        var expectingTargets = plannedTargets & situation.Table.In(step.Resource, ResourceState.Expected);
+        var target = (expectingTargets.IsEmpty ? plannedTargets : expectingTargets).Lowest;
         Invariant.That(target != step.Node);
-        // Otherwise the target would take the instance over with an outdated definition.
-        if (situation.Table[target, step.Resource] is { State: ResourceState.Expected, IsOutdated: true })
-            return new PlannedAction(step.Resource, target, AgentAction.Monitor);
-        return situation.Table[target, step.Resource].State == ResourceState.Expected
-            ? step with { Peer = target }
-            : new PlannedAction(step.Resource, target, AgentAction.Expect) { Peer = step.Node };
+
+        var targetStatus = situation.Table[target, step.Resource];
+        if (targetStatus.State != ResourceState.Expected)
+            return new PlannedAction(step.Resource, target, AgentAction.Expect) { Peer = step.Node };
+
+        // The target expects the resource with an outdated definition. Probe it first, so that it does not take the
+        // instance over with that definition.
+        if (targetStatus.IsOutdated) return new PlannedAction(step.Resource, target, AgentAction.Monitor);
+        return step with { Peer = target };
     }
 
     private static NodeId GetSourceNode(int resource, in Situation situation)

@@ -14,9 +14,11 @@ internal readonly record struct OrderWait(ResourceRole Other, NodeSet Nodes);
 
 /// <summary>
 /// The final safety check of the mandatory orders (paper 4.4.5). It reads only the nodes' reports, so a mistake of the
-/// scheduler results in a wait rather than a violation. In an order, the user is the resource that depends on another
-/// one, its provider. A start or promotion is allowed only if its providers are certainly active, and a stop or
-/// demotion only if its users are certainly gone. <see cref="StepGuard"/> keeps the order within a group.
+/// scheduler results in a wait rather than a violation. In an order, the "user" is the resource that depends on another
+/// resource, its "provider". A role is a resource either as merely running or as promoted. A step is one action of a
+/// plan, and a batch is the steps that are checked together. A start or promotion is allowed only if its providers are
+/// certainly active, and a stop or demotion only if its users are certainly gone. <see cref="StepGuard"/> keeps the
+/// order within a group.
 /// </summary>
 internal sealed class OrderGuard(SchedulerModel model)
 {
@@ -120,7 +122,9 @@ internal sealed class OrderGuard(SchedulerModel model)
         return null;
     }
 
-    /// <summary>Returns the nodes on which the user must be gone before that instance of the provider ends.</summary>
+    /// <summary>
+    /// Returns the nodes on which the user must be gone before the provider's instance on <paramref name="node"/> ends.
+    /// </summary>
     private NodeSet FindNodesWhereUserMustEnd(
         OrderRequirement requirement, ResourceRole provider, NodeId node, in Situation situation)
     {
@@ -133,13 +137,15 @@ internal sealed class OrderGuard(SchedulerModel model)
             if (!remaining.IsEmpty) return NodeSet.Empty;
         }
 
-        // The last instance is ending. Users on all nodes must end first if the provider is no clone, if the user
-        // restarts whenever an instance begins, or if the only provider is disabled and so will not return.
+        // The last instance of the provider is ending. The user must first end on all nodes in three cases:
+        // - the provider is not a clone (HasSoleProvider);
+        // - the user restarts whenever an instance of the provider starts;
+        // - the only provider is disabled, and so will not return.
         var isDisabled = requirement.Providers is [_] && !situation.IsWanted[model.GroupOf(provider.Resource).Index];
         if (requirement.HasSoleProvider || requirement.RestartsWithAnyInstance || isDisabled) return situation.Members;
 
-        // As in Pacemaker, a healthy user on another node goes on while the last instance of a clone restarts or
-        // moves. So an application is not restarted by each switchover of its database.
+        // Otherwise only a user that is not running properly must end. As in Pacemaker, a healthy user goes on while
+        // the last instance of a clone restarts or moves, so a database's switchover does not restart its application.
         return situation.Members - situation.Table.RunningOn(requirement.User.Resource);
     }
 

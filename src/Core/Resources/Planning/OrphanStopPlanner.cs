@@ -9,15 +9,17 @@ namespace Ocf.Resources;
 /// after those of its dependents that stop too, and before its prerequisites.
 /// </summary>
 /// <remarks>
-/// A dependent of an orphan is also called its user. A role index identifies a resource in any role or in the promoted
-/// role (<see cref="ResourceRole"/>). A lasting obstacle is one that does not go away without an operator or a repair.
+/// A "user" of an orphan is a resource that depends on it. A user may need the orphan whenever it runs, or only while
+/// it is promoted. To "end" the user means to stop it in the first case, and to demote it in the second. A "role index"
+/// (<see cref="ResourceRole"/>) is one number for a resource and one of these two cases. A "lasting obstacle" is one
+/// that does not go away without an operator or a repair.
 /// </remarks>
 internal sealed class OrphanStopPlanner
 {
     private readonly Situation _situation;
     private readonly Plan _plan;
 
-    // The role indexes of the configured resources that depend on an ending orphan, and so must end first.
+    // The role indexes of the configured resources that use an orphan in _orphansToStop, and so must end first.
     private readonly SortedSet<int> _usersToEnd;
 
     // The orphans that the cluster is going to stop.
@@ -72,8 +74,8 @@ internal sealed class OrphanStopPlanner
 
     /// <summary>
     /// Breaks a deadlock of stops. Suppose user U needed orphan O, which needed prerequisite P. A configuration change
-    /// may then order U to start before P, and so to stop after it. Now U waits for P, P for O, and O for U. The
-    /// instances were started in the previous order, so the orphan's last user is stopped first.
+    /// may then order U to start before P, and so to stop after P. Now U waits for P, P for O, and O for U. The
+    /// instances were started in the order P, O, U, so this method stops U anyway. Of several users, it picks the last.
     /// </summary>
     public void BreakCycle()
     {
@@ -85,8 +87,8 @@ internal sealed class OrphanStopPlanner
     }
 
     /// <summary>
-    /// Whether a step must wait for an orphan. A starting resource may be the orphan's successor under another name, or
-    /// need something that the orphan occupies on its node.
+    /// Whether a step must wait for an orphan. A stop waits if an orphan still needs the resource. A start waits if the
+    /// resource may be an orphan's successor under another name, or need something that an orphan occupies on its node.
     /// </summary>
     private bool MustWaitForOrphan(PlannedAction step)
     {
@@ -130,6 +132,8 @@ internal sealed class OrphanStopPlanner
         // Orphans of different revisions can each be ordered before the other. Break that deadlock by picking one,
         // preferably one that no orphan needs.
         if (due.Count == 0 && IsClusterIdle()) return ready.OrderBy(each => _prerequisiteIds.Contains(each.Id)).Take(1);
+
+        // Leave room for the actions that are under way. A batch limit of zero means no limit.
         var limits = _situation.Configuration.Properties;
         var busy = Array.FindAll(_orphansToStop, each => each.IsBusy);
         var withinNodeLimits = due.GroupBy(each => each.Node)
@@ -140,18 +144,22 @@ internal sealed class OrphanStopPlanner
     }
 
     /// <summary>
-    /// Whether the orphan's next action may run. A promoted instance is demoted at once. The target of a live migration
-    /// (<c>Expected</c>) is probed only once nothing can arrive, from a lost node or from a member. Any other instance
-    /// waits until no instance of the orphan is promoted.
+    /// Whether the orphan's next action may run.
     /// </summary>
     private bool MayActOn(Orphan orphan) => orphan.Status.State switch
     {
+        // A promoted instance is demoted at once.
         ResourceState.Promoted => true,
+        // The target of a live migration is probed only once no instance can arrive, from a lost node or a member.
         ResourceState.Expected => _plan.NotKnownOff.IsEmpty && !_departingIds.Contains(orphan.Id),
+        // Any other instance waits until no instance of the orphan is promoted.
         _ => !_promotedIds.Contains(orphan.Id),
     };
 
-    /// <summary>The scheduled demotions of that resource, or else its stops, whatever they wait for.</summary>
+    /// <summary>
+    /// Returns the scheduled demotions of a resource, or else its stops. This ignores the order constraints that hold
+    /// them back, but leaves out the steps that must wait for an orphan.
+    /// </summary>
     private PlannedAction[] GetScheduledDemotionsOrStops(int resource)
     {
         var demotions = GetScheduledSteps(AgentAction.Demote, ResourceState.Promoted);
@@ -174,7 +182,7 @@ internal sealed class OrphanStopPlanner
     {
         var table = _situation.Table;
         var outOfTheWayNodes = table.In(resource, ResourceState.Stopped);
-        // A user that needed the orphan only in its promoted role is out of the way once it is demoted.
+        // A user that needed the orphan only in its promoted role has ended once it is demoted.
         var needsOnlyDemotion = _usersToEnd.Contains(new ResourceRole(resource, IsPromoted: true).Index)
             && !_usersToEnd.Contains(new ResourceRole(resource).Index);
         if (needsOnlyDemotion) outOfTheWayNodes |= table.In(resource, ResourceState.Started);

@@ -9,7 +9,7 @@ namespace Ocf.Resources;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Plan(int groups)
 {
-    // Survives Clear, because its schedule may still be valid for the next plan.
+    // The executor that Scheduled refers to. Clear keeps it, because its schedule may still be valid for the next plan.
     private ScheduleExecutor? _lastScheduled;
 
     /// <summary>The resource actions that may be ordered now.</summary>
@@ -23,7 +23,7 @@ public sealed class Plan(int groups)
     /// </summary>
     public NodeSet NotKnownOff { get; set; }
 
-    /// <summary>The nodes of <c>NotKnownOff</c> that were never seen, and are given time to show up.</summary>
+    /// <summary>The nodes of <c>NotKnownOff</c> that were never seen, and still get time to join.</summary>
     public NodeSet AwaitedUnseen { get; set; }
 
     /// <summary>
@@ -37,7 +37,10 @@ public sealed class Plan(int groups)
     /// <summary>By group: the node on which the plan places it; null for none.</summary>
     public NodeId?[] Targets { get; } = new NodeId?[groups];
 
-    /// <summary>The schedule behind this plan. Null while quorum, reports or the cluster state are missing.</summary>
+    /// <summary>
+    /// Computes the schedule, that is, all the steps to the desired placement, and picks this plan's actions from it.
+    /// Null while quorum, the members' reports or the cluster state are missing.
+    /// </summary>
     internal ScheduleExecutor? Scheduled { get; private set; }
 
     internal LostNodes Losses => new(Fence, NotKnownOff, SparedNodes);

@@ -40,12 +40,18 @@ public static class Planner
 
         Invariant.That(situation.Members.Contains(situation.Reported));
         Invariant.That(situation.Members.Contains(situation.Leaving));
+        // Add the nodes that must be fenced to the plan. Fencing does not wait for the conditions below.
         FencingNeed.Find(situation, plan);
         Invariant.That(situation.Configuration.AllNodes.Contains(situation.Members));
+
+        // Resources are scheduled only once every member has reported their state, and the replicated state is known.
         var unreported = situation.Members - situation.Reported;
-        if (!unreported.IsEmpty) plan.Block(Obstacle.Of(ObstacleKind.WaitsForReports, unreported));
-        else if (situation.StateFreshness != StateFreshness.Awaited) plan.Schedule(situation);
-        else plan.Block(Obstacle.Of(ObstacleKind.WaitsForState, situation.Members));
+        if (!unreported.IsEmpty)
+            plan.Block(Obstacle.Of(ObstacleKind.WaitsForReports, unreported));
+        else if (situation.StateFreshness == StateFreshness.Awaited)
+            plan.Block(Obstacle.Of(ObstacleKind.WaitsForState, situation.Members));
+        else
+            plan.Schedule(situation);
     }
 
     /// <summary>Returns the input from which a schedule for the situation would be computed.</summary>

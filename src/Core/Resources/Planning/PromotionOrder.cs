@@ -9,15 +9,24 @@ namespace Ocf.Resources;
 /// </summary>
 /// <remarks>
 /// <para>
-/// Constraints can demand the opposite order, so these waits could deadlock. They are therefore applied in two passes.
-/// The first removes the steps that must always wait. The second removes a waiting step only while another step of a
-/// related resource is under way, or is due with a lower wait rank, because that step may end the wait.
+/// Constraints can demand the opposite order, so these waits could deadlock. They are therefore applied in two passes:
+/// </para>
+/// <list type="number">
+/// <item>The first pass removes the steps that must always wait.</item>
+/// <item>
+/// The second pass gives each remaining step a wait rank, by what it waits for. It removes a waiting step only if
+/// something may still end the wait: a step of a related resource that is under way, or that has a lower rank. So if
+/// all steps wait for each other, those of the lowest rank go ahead.
+/// </item>
+/// </list>
+/// <para>
+/// Resources are related, or in one component, if constraints connect them.
 /// </para>
 /// <para>
 /// A primary is a promoted instance, and a replica an unpromoted one. A rival is a resource or role that is
 /// anti-colocated with another. A <see cref="StopStep"/> identifies a role here: a demotion stands for the promoted
-/// role, and a stop for any role. The hyphenated names in parentheses are the scenarios that test each rule. An open
-/// step is one that the schedule contains and that is not done yet; <see cref="StepTracker"/> lists those.
+/// role, and a stop for any role. An open step is one that the schedule contains and that is not done yet;
+/// <see cref="StepTracker"/> lists those.
 /// </para>
 /// </remarks>
 internal sealed class PromotionOrder(SchedulerModel model, StepTracker steps, Plan plan)
@@ -29,7 +38,7 @@ internal sealed class PromotionOrder(SchedulerModel model, StepTracker steps, Pl
 
     private Situation _situation;
 
-    /// <summary>Removes the steps that must wait from the actions that could be ordered now.</summary>
+    /// <summary>Removes the steps that must wait from the plan's actions, which would otherwise be sent now.</summary>
     /// <param name="hasDeferredSteps">
     /// Whether steps are missing from the actions: starts that wait for probes, or a backlog.
     /// </param>
@@ -37,16 +46,16 @@ internal sealed class PromotionOrder(SchedulerModel model, StepTracker steps, Pl
     {
         var actions = plan.Actions;
         _situation = situation;
-        // A stop that a promotion waits for may be absent from the actions and still come: it is deferred, or its node
-        // is to be fenced or is lost. Such a node gets no stop; its instance ends when the node is powered off.
+        // A promotion may have to wait for a stop that is not among the actions. Either that stop is deferred, or its
+        // node awaits fencing. Such a node is sent no stop; its instance ends when the node is powered off.
         var nodesAwaitingFencing = plan.Fence | (plan.NotKnownOff - plan.SparedNodes);
         var mayAwaitUnsentStop = hasDeferredSteps || !nodesAwaitingFencing.IsEmpty;
         for (var i = actions.Count - 1; i >= 0; i--)
             if (MustAlwaysWait(actions[i], mayAwaitUnsentStop))
                 actions.RemoveAt(i);
 
-        // Only the steps that are left count as progress, or a stop could wait for the promotion that waits for it
-        // (a-promotion-and-its-rival-do-not-wait-for-each-other).
+        // Second pass. Only the steps that the first pass has left count as progress. Otherwise a stop could wait for
+        // the promotion that waits for it (scenario `a-promotion-and-its-rival-do-not-wait-for-each-other`).
         for (var i = actions.Count - 1; i >= 0; i--)
         {
             var rank = GetWaitRank(actions[i]);
@@ -75,9 +84,10 @@ internal sealed class PromotionOrder(SchedulerModel model, StepTracker steps, Pl
     }
 
     /// <summary>
-    /// Whether a step that makes room for a primary must wait until that primary is certain. An instance has no score
-    /// until it has started, so another one may yet be chosen, and a healthy resource would have moved for nothing
-    /// (a-resource-does-not-yield-to-a-primary-that-is-not-chosen-yet).
+    /// Whether a step that moves a running resource away, to make room for a primary, must wait until the choice of
+    /// that primary is final. An instance has no promotion score until it has started. So while instances are still
+    /// starting, another one may yet be chosen, and the resource would have moved for nothing
+    /// (scenario <c>a-resource-does-not-yield-to-a-primary-that-is-not-chosen-yet</c>).
     /// </summary>
     private bool WaitsForPrimaryChoice(in PlannedAction step)
     {
@@ -103,9 +113,9 @@ internal sealed class PromotionOrder(SchedulerModel model, StepTracker steps, Pl
     }
 
     /// <summary>
-    /// Returns the nodes whose demotion must precede the stop of a replica, because the last writes of the primary's
-    /// users need its synchronous replicas. On a member that is to be fenced, those writes continue until it is off
-    /// (replicas-outlast-a-primary-that-is-to-be-fenced).
+    /// If the step stops a replica, returns the nodes whose demotion must come first. The resources that use the
+    /// primary may still write, and those writes need the synchronous replicas. On a member that is to be fenced, the
+    /// writes continue until it is off (scenario <c>replicas-outlast-a-primary-that-is-to-be-fenced</c>).
     /// </summary>
     private NodeSet GetPrecedingDemotions(in PlannedAction step) => StopsReplica(step)
         ? steps.GetNodesAwaiting(AgentAction.Demote, model.GroupOf(step.Resource).Members[0].Index) - step.Node
@@ -115,8 +125,12 @@ internal sealed class PromotionOrder(SchedulerModel model, StepTracker steps, Pl
     /// Whether a replica's stop waits during a cluster shutdown. It waits while the primary's node has not yet reported
     /// that it leaves, because until then no demotion is planned that the stop could wait for.
     /// </summary>
-    private bool WaitsForPrimaryShutdown(in PlannedAction step) => _situation.IsShuttingDown && StopsReplica(step)
-        && !(_situation.Table.In(step.Resource, ResourceState.Promoted) - _situation.Leaving).IsEmpty;
+    private bool WaitsForPrimaryShutdown(in PlannedAction step)
+    {
+        if (!_situation.IsShuttingDown || !StopsReplica(step)) return false;
+        var primariesNotYetLeaving = _situation.Table.In(step.Resource, ResourceState.Promoted) - _situation.Leaving;
+        return !primariesNotYetLeaving.IsEmpty;
+    }
 
     private bool StopsReplica(in PlannedAction step) => step.Action == AgentAction.Stop
         && model.GroupOf(step.Resource).IsPromotable
@@ -135,6 +149,7 @@ internal sealed class PromotionOrder(SchedulerModel model, StepTracker steps, Pl
         return status.State.MayBePromoted() || status.IsFailedPrimary || status.State == ResourceState.Unknown;
     }
 
+    /// <summary>Returns the roles that must not share a node with the role that the step begins, if any.</summary>
     private IEnumerable<StopStep> GetRivals(PlannedAction step) =>
         step.Action is AgentAction.Start or AgentAction.Promote or AgentAction.Expect
             ? model.RoleRivals[new StopStep(step.Resource, step.Action == AgentAction.Promote).Index]
@@ -146,7 +161,7 @@ internal sealed class PromotionOrder(SchedulerModel model, StepTracker steps, Pl
     /// <list type="bullet">
     /// <item>The restarting primary is a database that has not failed.</item>
     /// <item>A related, unmanaged resource runs on the restarting node. That resource could not follow the role, and
-    /// would lose its file system (a-primary-is-recovered-beside-its-unmanaged-user).</item>
+    /// would lose its file system (scenario <c>a-primary-is-recovered-beside-its-unmanaged-user</c>).</item>
     /// </list>
     /// </summary>
     private bool WaitsForRestart(in PlannedAction step)
@@ -160,6 +175,7 @@ internal sealed class PromotionOrder(SchedulerModel model, StepTracker steps, Pl
                     restartingNodes += node;
         if (ContainsHealthyPrimary(restartingNodes, step.Resource)) return true;
         if (restartingNodes.IsEmpty) return false;
+        // HomesOf returns the nodes on which a group runs, or is promoted.
         foreach (var other in model.GroupsByComponent[model.ComponentByResource[step.Resource]])
             if (!_situation.IsManaged[other.Index] && _situation.HomesOf(other).Overlaps(restartingNodes))
                 return true;
@@ -168,8 +184,8 @@ internal sealed class PromotionOrder(SchedulerModel model, StepTracker steps, Pl
 
     /// <summary>
     /// Whether the database's last primary is among the nodes and has not failed. It keeps its role through a restart,
-    /// or the role would go to whichever copies start first (a-database-that-is-restarted-keeps-its-primary). A
-    /// failover does not wait for a primary that has failed.
+    /// or the role would go to whichever copies start first
+    /// (scenario <c>a-database-that-is-restarted-keeps-its-primary</c>). A failover does not wait for a failed primary.
     /// </summary>
     private bool ContainsHealthyPrimary(NodeSet nodes, int resource) =>
         _situation.Databases?[resource] is { Record: { IsElecting: false, Primary.Node: var lastPrimary } }
@@ -178,8 +194,8 @@ internal sealed class PromotionOrder(SchedulerModel model, StepTracker steps, Pl
     /// <summary>
     /// Whether the step is a promotion that waits for the planned stops of its clone. The demotion of some databases
     /// only records the role, so the old and the new primary would both accept writes
-    /// (a-promotion-waits-until-the-former-primary-has-stopped). A stop that is under way, or has failed on a node to
-    /// be fenced, is still in the schedule.
+    /// (scenario <c>a-promotion-waits-until-the-former-primary-has-stopped</c>). A stop that is under way, or has
+    /// failed on a node to be fenced, is still in the schedule.
     /// </summary>
     private bool WaitsForStop(in PlannedAction step)
     {
@@ -195,9 +211,13 @@ internal sealed class PromotionOrder(SchedulerModel model, StepTracker steps, Pl
     }
 
     /// <summary>
-    /// Whether something is going on that may end a wait of that rank. That is so if a resource connected with this one
-    /// by constraints has an action under way, has one due with a lower rank, or waits for its placement lock to be
-    /// written. For a wait for the primary, a running probe counts too.
+    /// Whether something is going on that may end a wait of that rank. That is so if a related resource:
+    /// <list type="bullet">
+    /// <item>has a planned action with a lower wait rank;</item>
+    /// <item>waits for its placement lock to be written;</item>
+    /// <item>has an action under way; or</item>
+    /// <item>is being probed, which counts only for <see cref="PrimaryWaitRank"/>.</item>
+    /// </list>
     /// </summary>
     private bool HasRelatedProgress(int resource, int rank)
     {

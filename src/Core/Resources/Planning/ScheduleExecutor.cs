@@ -5,21 +5,23 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Tracks the execution of a schedule (paper 4.4.5), and fills the plan with the actions that are due. A step is due
-/// once all steps before it are done, and is sent only after a check against the members' reports. While reports match
-/// the schedule, it advances without recomputation; any other report requires a new plan. This class also records, for
-/// each group, the obstacle that keeps it from running.
+/// Tracks the execution of a schedule on the coordinator (paper 4.4.5). The schedule is the ordered list of all steps,
+/// such as starts and stops, that bring the resources to their places. The plan holds only the steps to send now.
 /// </summary>
 /// <remarks>
-/// <para>
-/// <see cref="BeginPlan"/> computes or reuses the schedule, and fills the plan with its first due steps. Each later
-/// report goes to <c>TryAdvance</c>, which marks a step as done and refills the plan, or returns false to ask for a new
-/// <see cref="BeginPlan"/>.
-/// </para>
+/// <list type="number">
+/// <item><see cref="BeginPlan"/> computes or reuses the schedule, and fills the plan with the due steps. A step is due
+/// once all steps before it are done. It enters the plan only after a check against the members' reports.</item>
+/// <item>Each later report of a resource's state goes to <c>TryAdvance</c>. If the report matches the schedule, the
+/// step is marked as done and the plan is refilled. Any other report requires a new <see cref="BeginPlan"/>.</item>
+/// <item>After either call, the plan also names each group's obstacle: the reason why the group does not run.</item>
+/// </list>
 /// <para>
 /// In a large cluster, due starts and stops wait in queues per node. Only the head of each queue, called its window, is
 /// checked and put into the plan; the rest is the backlog. A copy is a resource on one node, and an orphan is a
-/// resource that still runs but is no longer configured.
+/// resource that still runs but is no longer configured. The situation is all that the coordinator knows of the
+/// cluster, and its <c>Table</c> has the reported state of each copy. The members of a group are its resources, while
+/// the members of the situation are nodes.
 /// </para>
 /// </remarks>
 internal sealed class ScheduleExecutor
@@ -58,7 +60,8 @@ internal sealed class ScheduleExecutor
     private ClusterSchedule? _schedule;
     private Situation _situation;
 
-    // Whether first placements are still provisional, because not all nodes have probed after a configuration change.
+    // Whether not all nodes have probed since a configuration change. Until they have, the node chosen for a new group
+    // is provisional, because the quickest nodes would otherwise get all new groups.
     private bool _awaitsProbes;
 
     // Whether some due steps were left out of the plan, because they are beyond the window of their queue.
@@ -104,19 +107,31 @@ internal sealed class ScheduleExecutor
         }
         _steps.Reopen(UsesQueues() ? GetQueueNumber : static _ => NotQueued);
         MarkUnscheduledActions();
+        CountUnprobedCopies();
+        RecordTargetNodes();
+        FillDueActions();
+        foreach (var group in _model.Groups) UpdateObstacle(group);
+    }
+
+    private void CountUnprobedCopies()
+    {
         Array.Clear(_unprobedCountByComponent);
-        for (var i = 0; i < _unprobedCountByComponent.Length; i++)
-            _unprobedCountByComponent[_model.ComponentByResource[i]] +=
-                (situation.Table.In(i, ResourceState.Unknown) & situation.Members).Count;
+        for (var resource = 0; resource < _unprobedCountByComponent.Length; resource++)
+        {
+            var unprobedNodes = _situation.Table.In(resource, ResourceState.Unknown) & _situation.Members;
+            _unprobedCountByComponent[_model.ComponentByResource[resource]] += unprobedNodes.Count;
+        }
+    }
+
+    /// <summary>Records in the plan the node on which each group that is not a clone will finally run.</summary>
+    private void RecordTargetNodes()
+    {
         foreach (var group in _model.Groups)
         {
             if (group.CloneOptions is not null) continue;
             var activeNodes = Schedule.GetFinalActiveNodes(group.Members[0].Index);
             if (!activeNodes.IsEmpty) _plan.Targets[group.Index] = activeNodes.Lowest;
         }
-
-        FillDueActions();
-        foreach (var group in _model.Groups) UpdateObstacle(group);
     }
 
     /// <summary>Whether the resource's steps wait for an action outside the schedule, such as a notification.</summary>
@@ -160,7 +175,8 @@ internal sealed class ScheduleExecutor
         if (MayUnblockSteps(resource, before.State, after.State))
             FillDueActions(isWindowed: _situation.Orphans.Count == 0);
         else _plan.Actions.RemoveAll(_isUnderWay);
-        // Another group's obstacle changes only if its step has become due, and now waits for a lost node.
+        // Normally only this group's obstacle can have changed. But if a node is lost and not known off, a step of a
+        // related group may have become due and now wait for that node, so update all related groups.
         if (_plan.NotKnownOff.IsEmpty)
         {
             UpdateObstacle(_model.GroupOf(resource));
@@ -198,8 +214,8 @@ internal sealed class ScheduleExecutor
     /// <summary>Records a state change in the steps. Returns false if the schedule can no longer be trusted.</summary>
     private bool TryApplyReport(int resource, NodeId node, in ResourceStatus before, in ResourceStatus after)
     {
-        if (WaitsForUnscheduledAction(resource) || !_steps.TryApplyReport(resource, node, before, after)
-            || _steps.IsDone) return false;
+        if (WaitsForUnscheduledAction(resource)) return false;
+        if (!_steps.TryApplyReport(resource, node, before, after) || _steps.IsDone) return false;
         // The probes have ended, so the first placements can now be made final.
         if (_awaitsProbes && !LastTargets.AreProvisional(_situation)) return false;
         if (PlacementLock.MustWaitForLock(_model.GroupOf(resource), _situation)) return false;
@@ -211,8 +227,11 @@ internal sealed class ScheduleExecutor
         if (before.State == ResourceState.Demoting && !_model.GroupOf(resource).IsPromotable) return false;
         // Which copy of a database may be promoted depends on which copies run.
         if (_situation.Databases?[resource] is not null) return false;
-        // The schedule was made without the promotion score of an instance that had yet to start.
-        return after.State != ResourceState.Started || GetNodesAwaiting(AgentAction.Promote, resource).IsEmpty;
+        // The schedule was made before this instance had started, and so without its promotion score. If a promotion is
+        // still to come, a new plan must choose the node again.
+        var hasStartedBeforePromotion =
+            after.State == ResourceState.Started && !GetNodesAwaiting(AgentAction.Promote, resource).IsEmpty;
+        return !hasStartedBeforePromotion;
     }
 
     /// <summary>
@@ -244,10 +263,19 @@ internal sealed class ScheduleExecutor
         if (before != ResourceState.Unknown) return !after.IsChanging();
 
         // A probe has ended. Unless it was the last, it matters only to a resource whose placement affects others.
-        var isStandalone = _model.GroupOf(resource) is { Members: [{ Utilization.Count: 0 }], CloneOptions: null }
-            && !_model.RoleRivals.Contains(new StopStep(resource).Index)
-            && _model.RivalsByResource[resource].Count == 0;
-        return !isStandalone || _situation.Table.In(resource, ResourceState.Unknown).IsEmpty;
+        return !IsStandalone(resource) || _situation.Table.In(resource, ResourceState.Unknown).IsEmpty;
+    }
+
+    /// <summary>
+    /// Whether the resource's placement affects no other: it is alone in its group, is no clone, uses no capacity, and
+    /// has no rival, which is a resource or role that must not share its node.
+    /// </summary>
+    private bool IsStandalone(int resource)
+    {
+        if (_model.GroupOf(resource) is not { Members: [{ Utilization.Count: 0 }], CloneOptions: null }) return false;
+        // RoleRivals identifies a role by the step that ends it, so a stop stands for the resource in any role.
+        var anyRoleKey = new StopStep(resource).Index;
+        return !_model.RoleRivals.Contains(anyRoleKey) && _model.RivalsByResource[resource].Count == 0;
     }
 
     /// <summary>
@@ -258,8 +286,8 @@ internal sealed class ScheduleExecutor
     private void FillDueActions(bool isWindowed = false)
     {
         var limit = _situation.Configuration.Properties.NodeActionLimit;
-        // The window is the limit plus some spare steps. It grows if the checks below remove as many steps as are
-        // spare.
+        // The window is the limit plus some spare steps. If the checks below use up the spare steps, too few steps may
+        // remain for the limit, so the loop tries again with a wider window.
         long spareSteps = isWindowed ? InitialSpareSteps : int.MaxValue;
         while (true)
         {
@@ -282,12 +310,17 @@ internal sealed class ScheduleExecutor
     /// Whether due steps are queued by node. A backlog can delay a promotion, so a schedule with a promotion uses
     /// queues only if it is long.
     /// </summary>
-    private bool UsesQueues() => Schedule.Steps.Length > LongScheduleSteps || (_model.Groups.Length > LargeClusterGroups
-        && !Array.Exists(Schedule.Steps, step => step.Action == AgentAction.Promote));
+    private bool UsesQueues()
+    {
+        if (Schedule.Steps.Length > LongScheduleSteps) return true;
+        return _model.Groups.Length > LargeClusterGroups
+            && !Array.Exists(Schedule.Steps, step => step.Action == AgentAction.Promote);
+    }
 
     /// <summary>
-    /// Returns the number of the step's queue. A step is <see cref="NotQueued"/> if it has its own limit or urgency, or
-    /// if another step must know of it.
+    /// Returns the number of the step's queue. Only plain starts and stops are queued. A step is
+    /// <see cref="NotQueued"/> if it belongs to a clone, stops a group that has prerequisites, has a concurrency limit
+    /// of its own, or concerns a group that has failed on that node.
     /// </summary>
     private int GetQueueNumber(PlannedAction step)
     {
@@ -332,7 +365,7 @@ internal sealed class ScheduleExecutor
 
     /// <summary>
     /// Whether the step frees capacity for a resource that is still being probed, and may prove to run elsewhere
-    /// (a-probe-after-a-maintenance-displaces-no-resource).
+    /// (scenario <c>a-probe-after-a-maintenance-displaces-no-resource</c>).
     /// </summary>
     private bool MakesRoomForUnprobed(in PlannedAction step)
     {
@@ -353,12 +386,11 @@ internal sealed class ScheduleExecutor
 
     private void UpdateObstacle(ResourceGroup group) => _plan.Obstacles[group.Index] = FindObstacle(group);
 
-    /// <summary>
-    /// Returns the first reason why the group does not run in full. Obstacles of its members come first.
-    /// </summary>
+    /// <summary>Returns the first reason why the group does not run in full.</summary>
     private Obstacle FindObstacle(ResourceGroup group)
     {
         var members = group.Members;
+        // First, a resource of the group that has not reached its scheduled state.
         for (var i = 0; i < members.Count; i++)
         {
             if (FindObstacle(members[i].Index) is not { Kind: not ObstacleKind.None } obstacle) continue;
@@ -367,6 +399,8 @@ internal sealed class ScheduleExecutor
             if (waitsForState) return obstacle with { Kind = ObstacleKind.WaitsForState };
             return FindLaterMemberFailure(obstacle, group) ?? obstacle;
         }
+
+        // Next, settings and locks that keep the group stopped.
         if (!_situation.IsManaged[group.Index] || _situation.Configuration.Properties.MaintenanceMode)
             return Obstacle.Of(AreAllMembersActive(group) ? ObstacleKind.None : ObstacleKind.Unmanaged);
         var enabledMembers = _situation.GetEnabledMemberCount(group);
@@ -375,15 +409,20 @@ internal sealed class ScheduleExecutor
         if (_situation.RunsTwiceOn(group) is { IsEmpty: false } duplicateNodes)
             return Obstacle.Of(ObstacleKind.RunsTwice, duplicateNodes);
         if (_situation.LockOn(group) is { } placementLock && placementLock.KeepsStopped(_situation))
+            // A lock with a node is a shutdown lock. A lock without one follows a run on two nodes at once.
             return placementLock.Node is { } node
                 ? Obstacle.Of(ObstacleKind.ShutdownLock, NodeSet.Of(node), group.Members[0].Index)
                 : Obstacle.Of(ObstacleKind.RanTwice, resource: group.Members[0].Index);
+
+        // Next, failures that keep it stopped: 'on-fail: stop', or a configuration that an agent reports as invalid.
         for (var i = 0; i < members.Count; i++)
             if (GetMembersDemanding(members[i].Index, OnFail.Stop) is { IsEmpty: false } failedNodes)
                 return CreateFailureObstacle(ObstacleKind.KeptDown, failedNodes, members[i].Index);
         for (var i = 0; i < enabledMembers; i++)
             if (_situation.Table.InvalidSays(members[i].Index) is { IsEmpty: false } reportingNodes)
                 return CreateFailureObstacle(ObstacleKind.Invalid, reportingNodes, members[i].Index);
+
+        // Last, the group may lack quorum, a ticket or a node. It runs in full if its last enabled resource is placed.
         if (QuorumScopeRules.HasLostZoneQuorum(group, _situation))
             return QuorumScopeRules.CreateObstacle(group, _situation);
         if (IsHeldByStaleState(group)) return Obstacle.Of(ObstacleKind.WaitsForState, _situation.Members);
@@ -395,8 +434,8 @@ internal sealed class ScheduleExecutor
     }
 
     /// <summary>
-    /// Returns the failure of a later member, behind which a step of a clone may wait for ever. That failure is
-    /// reported because it has a remedy.
+    /// Returns the failed stop or blocking failure of a later resource in a cloned group; null if there is none. A step
+    /// may wait behind such a failure for ever. The failure is the better obstacle to report, because it has a remedy.
     /// </summary>
     private Obstacle? FindLaterMemberFailure(in Obstacle wait, ResourceGroup group)
     {
@@ -444,6 +483,7 @@ internal sealed class ScheduleExecutor
         // The spared nodes are the detached ones, which are not fenced.
         if (!blockingNodes.IsEmpty && _plan.SparedNodes.Contains(blockingNodes))
             return Obstacle.Of(ObstacleKind.Detached, blockingNodes);
+        // AwaitedUnseen holds the nodes that have never been seen, and that still have time to show up.
         if (blockingNodes.Overlaps(_plan.AwaitedUnseen))
             return Obstacle.Of(ObstacleKind.WaitsForUnseen, _plan.AwaitedUnseen & blockingNodes);
         var isFencingEnabled = _situation.Configuration.Properties.FencingEnabled;

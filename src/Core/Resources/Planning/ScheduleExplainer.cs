@@ -48,6 +48,8 @@ internal sealed class ScheduleExplainer(ClusterSchedule schedule, ResourceTable 
     /// <summary>Explains why no node may run the group: the bans, and any promotion score that matters.</summary>
     public string ExplainNoNode(ResourceGroup group)
     {
+        // The nodes from which only a colocation bans the group. If the group must run beside a promoted instance, then
+        // a low promotion score on these nodes is the real reason.
         var otherwiseFree =
             Cluster.AllNodes.Where(node => schedule.GetBanReason(group, node).Kind == ReasonKind.Colocation);
         var scores =
@@ -63,6 +65,7 @@ internal sealed class ScheduleExplainer(ClusterSchedule schedule, ResourceTable 
 
     /// <summary>Returns a verdict for each node: whether it runs the group, could run it, or why it may not.</summary>
     public PlaceVerdict[] GetNodeVerdicts(ResourceGroup group) => Cluster.AllNodes.Select(node =>
+        // A group's last member starts last, so its state stands for the whole group.
         table[node, group.Members[^1].Index].State switch
         {
             ResourceState.Promoted => new(node, "runs it, promoted", schedule.GetScore(group, node)),

@@ -11,16 +11,22 @@ namespace Ocf.Resources;
 /// </summary>
 /// <remarks>
 /// Steps are checked in batches that are sent together. An admitted step reserves its node and its capacity, so that
-/// the later steps of the batch cannot exceed a limit. A lost node is one outside the view that is not known off. A
-/// unique group is one that is not cloned. A live migration has three steps: <c>Expect</c> on the target,
-/// <c>MigrateTo</c> on the source, and <c>MigrateFrom</c> on the target.
+/// the later steps of the batch cannot exceed a limit.
+/// <list type="bullet">
+/// <item>A <i>lost</i> node is outside the view and not known off (<c>plan.NotKnownOff</c>).</item>
+/// <item>A <i>unique group</i> is a resource group that is not cloned.</item>
+/// <item>A <i>globally unique clone</i> is a clone whose instances differ, so a node may run several. Each instance is
+/// a group of its own, with <c>group.Instance</c> set.</item>
+/// <item>A live migration has three steps: <c>Expect</c> on the target, <c>MigrateTo</c> on the source, and
+/// <c>MigrateFrom</c> on the target.</item>
+/// </list>
 /// </remarks>
 internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan plan)
 {
     // By resource: the lost nodes that hold back a step until they are known off.
     private readonly NodeSet[] _blockingLostNodes = new NodeSet[model.ComponentByResource.Length];
 
-    // The lost nodes that hold back any resource of a set that constraints connect, at the set's lowest resource index.
+    // By component, which is a set of resources that constraints connect: the lost nodes that hold back any of them.
     private readonly NodeSet[] _relatedBlockingLostNodes = new NodeSet[model.ComponentByResource.Length];
 
     private readonly CapacityTracker _capacity = new();
@@ -69,11 +75,27 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
         Invariant.That(situation.Members.Contains(node));
         // A node that is to be fenced no longer executes actions.
         if (plan.Fence.Contains(node) || situation.IsPending(resource, node)) return false;
+        // While the replicated state may be out of date, a policy restricts which actions may be sent.
         if (situation.IsStale && !model.GetStalePolicy(situation).Allows(action, model.GroupOf(resource))) return false;
         if (!QuorumScopeRules.AllowsStep(step, model.GroupOf(resource), situation)) return false;
         if (Orders.FindWait(step, situation) is not null) return false;
+        if (!TryReserveForAction(step)) return false;
+
+        var occupiesCapacity = action is AgentAction.Start or AgentAction.Expect;
+        if (occupiesCapacity) _capacity.Reserve(situation.Configuration.Resources[resource], node);
+        Orders.RecordAdmittedStep(step);
+        return true;
+    }
+
+    /// <summary>
+    /// Checks the conditions for the step's action in the resource's current state on the node, and reserves the
+    /// instance that the step needs.
+    /// </summary>
+    private bool TryReserveForAction(in PlannedAction step)
+    {
+        var (resource, node, action) = step;
         var definition = situation.Configuration.Resources[resource];
-        var isAllowed = (action, situation.Table[node, resource].State) switch
+        return (action, situation.Table[node, resource].State) switch
         {
             (AgentAction.Start, ResourceState.Stopped) => IsAllowedByGroupOrder(resource, node, action)
                 && !HasAntiColocatedResource(resource, node)
@@ -81,8 +103,8 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
                 && _capacity.HasCapacityFor(step, situation)
                 && TryReserveInstance(resource, node, definition.MaxActive, GetPossiblyActiveNodes(resource))
                 && TryReserveNodeSlot(model.GroupOf(resource), node),
-            // Promote one instance at a time. Galera's first primary sets the others' scores before its promotion ends,
-            // and they must find it promoted.
+            // Promote one instance at a time. In a Galera database, the first primary sets the other instances'
+            // promotion scores before its own promotion ends, and those instances must find it already promoted.
             (AgentAction.Promote, ResourceState.Started) =>
                 TryReserveInstance(
                     resource, node, definition.MaxPromoted, GetPossiblyPromotedNodes(resource), isPromotion: true)
@@ -90,7 +112,7 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
                 && TryReserveClonePromotion(resource, node),
             (AgentAction.Stop, ResourceState.Started or ResourceState.Failed) =>
                 IsAllowedByGroupOrder(resource, node, action),
-            // The resource has migrated away, so later members need not stop first
+            // The resource has migrated away, so the later resources of its group need not stop first
             // (scenario a-group-turns-back-in-mid-migration).
             (AgentAction.Stop, ResourceState.Departed) => true,
             (AgentAction.Demote, ResourceState.Promoted) => true,
@@ -103,15 +125,12 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
                 && situation.Table[target, resource].State == ResourceState.Expected
                 && !situation.IsPending(resource, target)
                 && TryReserveInstance(resource, target, definition.MaxActive, GetPossiblyActiveNodes(resource) - node),
-            // A target is probed only when nothing can arrive any more: with a limit of 1, no source may be left.
+            // A migration target is probed only when the resource can no longer arrive there. With a limit of one
+            // instance, the reservation succeeds only if no possible source is left.
             (AgentAction.Monitor, ResourceState.Expected) =>
                 TryReserveInstance(resource, node, maxInstances: 1, GetPossibleMigrationSources(resource)),
             _ => false,
         };
-        var occupiesCapacity = action is AgentAction.Start or AgentAction.Expect;
-        if (isAllowed && occupiesCapacity) _capacity.Reserve(definition, node);
-        if (isAllowed) Orders.RecordAdmittedStep(step);
-        return isAllowed;
     }
 
     /// <summary>The members that may have the resource in any role.</summary>
@@ -140,14 +159,14 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
         foreach (var node in situation.Members)
             if (situation.IsPending(resource, node))
                 nodes += node;
-        Invariant.That(!nodes.Overlaps(plan.NotKnownOff)); // No lost node is given an order.
+        Invariant.That(!nodes.Overlaps(plan.NotKnownOff)); // No action is sent to a lost node.
         return nodes;
     }
 
     /// <summary>
-    /// Whether the order within the group allows the step. Members start in order and stop in reverse, so the later
-    /// members must be stopped, and for a start the earlier ones must run. No member of a unique group starts while any
-    /// member is on another node.
+    /// Whether the order within the group allows the step. A group's resources start in order and stop in reverse. So
+    /// the later resources must be stopped, and for a start the earlier ones must run. No resource of a unique group
+    /// starts while any of its resources is on another node.
     /// </summary>
     private bool IsAllowedByGroupOrder(int resource, NodeId node, AgentAction action)
     {
@@ -191,7 +210,7 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
     }
 
     /// <summary>
-    /// Returns the index in <c>_admittedNodes</c>. Each resource has an entry for starts and promotions.
+    /// Returns the index in <c>_admittedNodes</c>. Each resource has two entries: one for starts, one for promotions.
     /// </summary>
     private static int GetAdmittedIndex(int resource, bool isPromotion) => 2 * resource + (isPromotion ? 1 : 0);
 
@@ -207,6 +226,8 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
         var admittedIndex = GetAdmittedIndex(resource, isPromotion);
         occupiedNodes = (occupiedNodes | (_admittedNodes?[admittedIndex] ?? NodeSet.Empty)) - node;
         if (occupiedNodes.Count >= maxInstances) return false;
+
+        // In some two-node clusters, nothing may start until the lost peer is fenced, whatever the limit is.
         if (FindUnfencedPeer() is { IsEmpty: false } unfencedPeer)
         {
             RecordBlockingLostNodes(resource, unfencedPeer);
@@ -231,7 +252,7 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
     /// Returns the lost peer in a two-member cluster whose fencing leaves the power on; otherwise the empty set. In
     /// such a cluster a fenced node keeps its quorum, so the peer may have fenced this node already, and have committed
     /// a ban that this node does not know. Nothing may start until the peer is fenced (scenario
-    /// a-half-that-is-cut-off-from-storage-starts-nothing).
+    /// <c>a-half-that-is-cut-off-from-storage-starts-nothing</c>). A peer that has detached is spared.
     /// </summary>
     private NodeSet FindUnfencedPeer()
     {
@@ -310,6 +331,7 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
         // scope that are known to run nothing of that scope (the confined nodes).
         var excludedNodes = situation.Detached.GetNodesWithAllStopped(group.Members)
             | (situation.Confined & QuorumScopeRules.GetNodesOutsideScope(group, situation.Configuration));
+        // MayRun has, by resource, the lost nodes that may still run it. Null means that every node may.
         if (situation.MayRun is not { } mayRun) return situation.Configuration.AllNodes - excludedNodes;
         if (group.CloneOptions is not null) return mayRun[resource] - excludedNodes;
         var nodes = NodeSet.Empty;
@@ -320,8 +342,8 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
 
     /// <summary>
     /// Returns the members on which the resource may currently have the promoted role. Only a copy that is stopped,
-    /// starting or was seen unpromoted certainly does not. If a later member of the group has failed to stop, it blocks
-    /// the stops of the earlier ones, so its node counts as possibly promoted for them too.
+    /// starting or was seen unpromoted certainly does not. If a later resource of the group has failed to stop, it
+    /// blocks the stops of the earlier ones, so its node counts as possibly promoted for them too.
     /// </summary>
     private NodeSet GetPossiblyPromotedNodes(int resource)
     {

@@ -9,9 +9,13 @@ namespace Ocf.Resources;
 /// schedule.
 /// </summary>
 /// <remarks>
-/// A step is open until a report shows that its action has succeeded. A pseudo-action only links other steps, and is
-/// done as soon as it is ready. Ready steps wait in numbered queues, so that the caller can ask for only the first few
-/// steps of each queue, called the window. Queue 0 is for the steps that are always returned.
+/// A step is one action on one resource and node. It is <i>open</i> until a report shows that its action has succeeded.
+/// A <i>pseudo-action</i> is a step without a resource. It only links other steps, and is done as soon as it is ready.
+/// <para>
+/// Ready steps wait in numbered queues, which the caller assigns. If a thousand starts are ready but a concurrency
+/// limit lets only a few run, the caller asks for just the first few steps of each queue. That number is the
+/// <i>window</i>.
+/// </para>
 /// </remarks>
 internal sealed class StepTracker(SchedulerModel model)
 {
@@ -21,7 +25,7 @@ internal sealed class StepTracker(SchedulerModel model)
     /// <summary>The number of the queue that has no window: all of its steps are always returned.</summary>
     private const int UnlimitedQueue = 0;
 
-    // By action and resource: where such a step is still to be done.
+    // By action and resource: the nodes on which that step is still open.
     private readonly NodeSet[,] _open = new NodeSet[(int)AgentAction.Expect + 1, model.ComponentByResource.Length];
 
     // By resource: the index of its last step, or -1. Each step links to the previous one of that resource.
@@ -56,7 +60,8 @@ internal sealed class StepTracker(SchedulerModel model)
             }
 
             var resource = steps[i].Resource;
-            if (resource < 0) continue;
+            var isPseudoAction = resource < 0;
+            if (isPseudoAction) continue;
             _steps[i].PreviousOfResource = _lastStepOfResource[resource];
             _lastStepOfResource[resource] = i;
         }
@@ -64,7 +69,8 @@ internal sealed class StepTracker(SchedulerModel model)
 
     /// <summary>Marks every step as still to be done.</summary>
     /// <param name="getQueue">
-    /// Returns a step's queue. Steps that only the same limit can hold back share a number above zero.
+    /// Returns a step's queue number. Steps share a queue if the same concurrency limit, and nothing else, can hold
+    /// them back. Other steps get <see cref="UnlimitedQueue"/>.
     /// </param>
     public void Reopen(Func<PlannedAction, int> getQueue)
     {
@@ -75,11 +81,13 @@ internal sealed class StepTracker(SchedulerModel model)
         foreach (ref var step in _steps.AsSpan())
         {
             step.PendingPredecessors = step.After.Length;
-            var isNeverSent = step.Resource < 0 || step.Action == AgentAction.Monitor;
+            var isPseudoAction = step.Resource < 0;
+            var isProbe = step.Action == AgentAction.Monitor;
+            var isNeverSent = isPseudoAction || isProbe;
             step.Queue = isNeverSent ? NoQueue : getQueue(step.Planned);
             while (_queues.Count <= step.Queue) _queues.Add([]);
             // The same action for the same resource and node is counted once.
-            if (step.Resource < 0 || IsOpen(step)) continue;
+            if (isPseudoAction || IsOpen(step)) continue;
             _open[(int)step.Action, step.Resource] += step.Node;
             UpdateCounts(step.Action, delta: 1);
         }
@@ -107,7 +115,8 @@ internal sealed class StepTracker(SchedulerModel model)
     }
 
     /// <summary>
-    /// Advances the steps by a reported state change. Returns false if the change is not part of them.
+    /// Applies a reported change of a resource's state to the step that caused it. Returns false if the schedule did
+    /// not foresee the change, so that a new schedule is needed.
     /// </summary>
     public bool TryApplyReport(int resource, NodeId node, in ResourceStatus before, in ResourceStatus after)
     {
@@ -118,6 +127,8 @@ internal sealed class StepTracker(SchedulerModel model)
             return false;
         // The action has only begun, so its step stays open.
         if (after.State.IsChanging()) return true;
+
+        // The action has succeeded. Close its step, and release the steps that waited for it.
         _open[(int)action, resource] -= node;
         UpdateCounts(action, delta: -1);
         for (var i = _lastStepOfResource[resource]; i >= 0; i = _steps[i].PreviousOfResource)
@@ -154,7 +165,7 @@ internal sealed class StepTracker(SchedulerModel model)
         return hasMore;
     }
 
-    /// <summary>Returns the resource's ready steps that a window may leave out.</summary>
+    /// <summary>Returns the resource's ready steps that wait in a queue with a window.</summary>
     public IEnumerable<PlannedAction> GetQueuedSteps(int resource)
     {
         for (var i = _lastStepOfResource[resource]; i >= 0; i = _steps[i].PreviousOfResource)
@@ -163,9 +174,10 @@ internal sealed class StepTracker(SchedulerModel model)
     }
 
     /// <summary>
-    /// Marks the resources related to a start or promotion that is under way although this schedule has other steps
-    /// first. Such an action stems from an earlier schedule (scenario a-resource-fails-while-its-dependent-starts). The
-    /// mark is set in <paramref name="isMarkedByRoot"/>, at the lowest index of the related resources.
+    /// Finds each start or promotion that is already under way, although this schedule has other open steps before it.
+    /// Such an action stems from an earlier schedule (scenario a-resource-fails-while-its-dependent-starts). The
+    /// resource's component is then marked in <paramref name="isMarkedByRoot"/>. A component is a set of resources that
+    /// groups and constraints connect, and is identified by its lowest resource index.
     /// </summary>
     public void MarkPrematureActions(in Situation situation, bool[] isMarkedByRoot)
     {
@@ -177,9 +189,8 @@ internal sealed class StepTracker(SchedulerModel model)
             foreach (var index in step.After)
             {
                 var predecessor = _steps[index];
-                step.HasOpenPredecessor |=
-                    predecessor.HasOpenPredecessor
-                        || (predecessor.Action != AgentAction.Monitor && IsOpen(predecessor));
+                var isOpenAndNoProbe = predecessor.Action != AgentAction.Monitor && IsOpen(predecessor);
+                step.HasOpenPredecessor |= predecessor.HasOpenPredecessor || isOpenAndNoProbe;
             }
 
             var isPremature = step is { HasOpenPredecessor: true, Action: AgentAction.Start or AgentAction.Promote }
@@ -241,7 +252,10 @@ internal sealed class StepTracker(SchedulerModel model)
             _ => null,
         };
 
-    /// <summary>A <see cref="ScheduledStep"/> and its progress. A pseudo-action has the resource index -1.</summary>
+    /// <summary>
+    /// A <see cref="ScheduledStep"/> and its progress. <c>After</c> holds the indexes of its predecessors. A
+    /// pseudo-action has the resource index -1.
+    /// </summary>
     private record struct Step(int Resource, NodeId Node, AgentAction Action, int[] After)
     {
         public readonly PlannedAction Planned => new(Resource, Node, Action);
@@ -258,7 +272,8 @@ internal sealed class StepTracker(SchedulerModel model)
         public int Queue { get; set; }
 
         /// <summary>
-        /// Whether it waited, directly or not, for an open step other than a probe when the plan was made.
+        /// Whether the step waits, directly or not, for an open step other than a probe. Only
+        /// <see cref="MarkPrematureActions"/> updates this.
         /// </summary>
         public bool HasOpenPredecessor { get; set; }
     }

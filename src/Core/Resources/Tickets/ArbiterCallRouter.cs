@@ -40,6 +40,7 @@ internal sealed class ArbiterCallRouter(TicketClient client)
 
     public void OnViewChanged() => _unreachableMaskByPeer.Clear();
 
+    /// <summary>Records which arbiters do not answer a peer: that peer's <see cref="UnreachableMask"/>.</summary>
     public void OnPeerReport(NodeId from, SharedTicket report) => _unreachableMaskByPeer[from.Index] = report.Unreached;
 
     /// <summary>
@@ -69,8 +70,8 @@ internal sealed class ArbiterCallRouter(TicketClient client)
     }
 
     /// <summary>
-    /// Relays a peer's request. The arbiter is found by name, because two members' configurations differ during a
-    /// change.
+    /// Relays a peer's request. The arbiter is found by its key and not by its number, because two members'
+    /// configurations differ during a change.
     /// </summary>
     public void OnRelayRequested(NodeId from, TicketRelayWanted request, long callId, Effects effects)
     {
@@ -92,6 +93,8 @@ internal sealed class ArbiterCallRouter(TicketClient client)
         var wasRelayed = _relayedCalls.Remove(reply.Id, out var origin);
         if (wasRelayed && origin.Wanted.View == view && reply.Answer is TicketAnswer answer)
             effects.Send(origin.From, new TicketRelayed(view, origin.Wanted.Call, answer));
+
+        // The rest concerns only calls that this node made for itself. Advance delivers a failure later.
         if (_openCalls.Find(each => each.Call.Id == reply.Id) is not { } openCall) return;
         if (reply.Answer is null)
         {
@@ -119,6 +122,7 @@ internal sealed class ArbiterCallRouter(TicketClient client)
         _openCalls.RemoveAll(each => each is { IsDelivered: true, Failure: not null });
     }
 
+    /// <summary>Returns the text that identifies an arbiter: its fingerprint, or its host if it has none.</summary>
     private static string GetArbiterKey(ArbiterAddress arbiter) =>
         arbiter.Fingerprint == "" ? arbiter.Host : arbiter.Fingerprint;
 

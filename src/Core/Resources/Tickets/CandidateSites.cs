@@ -12,16 +12,18 @@ internal sealed class CandidateSites
     // ticket's resources the site could not run (see TicketUse).
     private readonly SortedDictionary<string, (int Shortfall, Instant Until)> _reports = new(StringComparer.Ordinal);
 
-    // No candidates are named before this time, so that no holder hands the ticket over. Each request from a node of
-    // release 0.2.0 postpones the time, because a handover could override an operator's command given at such a node.
+    // GetOtherCandidates returns nothing before this time, so the site that holds the ticket does not hand it over.
+    // Each request from a node of release 0.2.0 postpones the time, because a handover could override an operator's
+    // command given at such a node.
     private Instant _hiddenUntil;
 
     public void RecordRequest(Instant now, string site, TicketRequest request)
     {
-        // Silence is the time without a request after which the sender counts as ended. Release 0.2.0 leaves it zero.
+        // Silence is how long the sender may send no request before it counts as gone. Release 0.2.0 leaves it zero.
         var isFromOldRelease = request.Silence == TimeSpan.Zero;
         if (isFromOldRelease)
         {
+            // Reservation is how long the arbiter must refuse the ticket to other sites.
             _hiddenUntil = now + request.Reservation;
         }
         else if (request.Stance != TicketStance.Watches)
@@ -34,9 +36,9 @@ internal sealed class CandidateSites
     /// <summary>Returns the other sites that have recently reported that they could use the ticket.</summary>
     public CandidateSite[] GetOtherCandidates(string site, Instant now) =>
     [
-        .. from each in _reports
-           where now >= _hiddenUntil && each.Key != site
-           where now < each.Value.Until && each.Value.Shortfall < TicketUse.Unusable
-           select new CandidateSite(each.Key, each.Value.Shortfall),
+        .. from report in _reports
+           where now >= _hiddenUntil && report.Key != site
+           where now < report.Value.Until && report.Value.Shortfall < TicketUse.Unusable
+           select new CandidateSite(report.Key, report.Value.Shortfall),
     ];
 }

@@ -79,19 +79,21 @@ internal sealed class ServedTicket(Instant knownSince, TicketRecord storedRecord
             Record = Record with { IsQuarantined = false };
             _termOpenedAt = now;
         }
+        // Newest is the greatest term that the sender has seen or proposed. Adopt it if it is newer than the record's.
         if (Record.Term.Precedes(request.Newest))
         {
             Record = Record with { Term = request.Newest };
             _termOpenedAt = now;
         }
-        // A release ends only the sender's own reservation, and only one from an earlier term. So a release that
-        // arrives late cannot free a ticket that the site has acquired again.
+        // A release ends only the sender's own reservation, and only if that was made in an earlier term (HeldIn). So a
+        // release that arrives late cannot free a ticket that the site has acquired again.
         if (request.Action == TicketAction.Release && IsHeldBy(site, request) && Record.HeldIn.Precedes(request.Term))
         {
             var isHandoverToSelf = request.Term.IsHandover && request.Term.Site == site;
             ReleaseAt(isHandoverToSelf ? now + RestartGracePeriod : now);
         }
 
+        // Drop the holder if its reservation has expired.
         Record = GetRecordAt(now);
         if (Record.Holder == site) TrackLessee(now, request);
 
@@ -99,15 +101,17 @@ internal sealed class ServedTicket(Instant knownSince, TicketRecord storedRecord
         {
             TicketAction.Acquire => request.Term == Record.Term && MayAcquire(now, site, request),
 
-            // A lease may be renewed if the ticket is free at this arbiter, or is reserved for the sender. So may a
-            // reservation for the sender's site without a lessee, made before the site reached protocol level 4.
+            // A lease may be renewed if the ticket is free at this arbiter, or is reserved for the sender. It may also
+            // be renewed if it is reserved for the sender's site without a lessee, as sites below protocol level 4 do.
             TicketAction.Renew => Record.Holder == "" || IsHeldBy(site, request)
                 || (Record.Holder == site && Record.Lessee == 0),
             _ => false,
         };
         if (isLeased) Reserve(now, site, request);
-        // Note whether the holder can run the ticket's resources. Only its coordinator says so; other members watch.
-        if (Record.Holder == site && request.Stance != TicketStance.Watches)
+        // Note whether the holder can run the ticket's resources. Only the site's coordinator reports that; the other
+        // members only watch. Shortfall counts the resources that would not run, and is Unusable if none would run.
+        var isFromCoordinator = request.Stance != TicketStance.Watches;
+        if (Record.Holder == site && isFromCoordinator)
             _holderUnableToUseTicket = request.Shortfall >= TicketUse.Unusable ? site : null;
         if (Record != previousRecord && Record.Term != TicketTerm.None) effects.Write(Record);
         return BuildAnswer(now, site, request, isLeased, remainingQuarantine);
@@ -154,8 +158,9 @@ internal sealed class ServedTicket(Instant knownSince, TicketRecord storedRecord
         }
         else if (request.Stance != TicketStance.Watches)
         {
-            // The silence period is the longest gap between the requests of a live lessee. A series of requests counts
-            // once it has lasted for two such periods, and ends after a gap of one.
+            // The coordinator of another lessee is asking. Silence is the longest gap between the requests of a live
+            // lessee. The warning begins once such requests have gone on for twice that time, and ends when they have
+            // stopped for that time.
             var countsFrom =
                 now < _cloneWarningPeriod.Until ? _cloneWarningPeriod.From : now + request.Silence + request.Silence;
             _cloneWarningPeriod = (countsFrom, now + request.Silence);

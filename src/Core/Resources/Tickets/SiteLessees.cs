@@ -28,6 +28,7 @@ internal sealed class SiteLessees(ulong ownLessee)
     /// </summary>
     public ulong Predecessor { get; set; }
 
+    /// <summary>Whether the lessee is known to belong to this site, rather than to a clone of it.</summary>
     public bool Contains(ulong lessee) => lessee == _current || _knownLessees.Contains(lessee);
 
     /// <summary>Records a peer's lessee. When the list is full, the least recently seen one is dropped.</summary>

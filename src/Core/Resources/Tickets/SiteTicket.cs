@@ -54,10 +54,13 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
     // The peers that have restarted and found resources of the ticket running.
     private NodeSet _inheritingPeers;
 
+    /// <summary>Requests and renews the lease at the arbiters, and keeps their answers.</summary>
     public TicketClient Client { get; } = new(site, ticket, lessee);
 
+    /// <summary>Relays the calls to an arbiter through another member if this node cannot reach it.</summary>
     public ArbiterCallRouter Router => field ??= new ArbiterCallRouter(Client);
 
+    /// <summary>Decides when this site gives the ticket up to another site.</summary>
     public TicketHandover Handover => field ??= new TicketHandover(site, Client);
 
     /// <summary>Whether this node has just restarted, and has found resources of the ticket running.</summary>
@@ -78,10 +81,10 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
         {
             foreach (var fault in Client.Faults.Union(Router.Faults).Order(StringComparer.Ordinal))
                 yield return ArbiterUnreachableFinding.About(Id, fault);
-            // In an arbiter's answer, Differing names a site with another reservation time. HasCopy means that a clone
-            // of the holding site also asks for the ticket.
+            // In an arbiter's answer, Differing names a site with another reservation time.
             if (Client.Answers.FirstOrDefault(each => each.Differing != "") is { Differing: var otherSite })
                 yield return TimesDifferFinding.About(Id, otherSite);
+            // HasCopy means that a clone of the holding site also asks for the ticket.
             var isCloneAsking = Client.Answers.Any(each => each.HasCopy && each.Holder == site);
             if (isCloneAsking && !Client.IsHeldUnderSameName) yield return AskedByCloneFinding.About(Id);
             if (Client is { IsHeldElsewhere: true, Holder: { } holder }
@@ -174,9 +177,12 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
                 TicketStatus.Unknown,
                 Holder: "",
                 "this node has no lease, and no majority of the arbiters names a holder");
-        // An empty holder means that the ticket is free. If every arbiter that names the holder reserved the ticket in
-        // an earlier term, a later command or a handover has superseded the holder's lease.
-        if (holder != "" && Client.Answers.All(each => each.Holder != holder || each.HeldIn.Precedes(Client.Term)))
+        // An empty holder means that the ticket is free. HeldIn is the term in which an arbiter reserved the ticket for
+        // the holder. If that is an earlier term at each arbiter that names the holder, a later command or a handover
+        // has superseded the holder's lease.
+        var isHolderSuperseded = holder != ""
+            && Client.Answers.Where(each => each.Holder == holder).All(each => each.HeldIn.Precedes(Client.Term));
+        if (isHolderSuperseded)
             return new(
                 Id, TicketStatus.Releasing, holder,
                 $"{holder} keeps it until its resources have stopped, or it expires");
@@ -184,8 +190,10 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
         if (Client.IsHeldUnderSameName) return new(Id, TicketStatus.Elsewhere, holder, $"it is {SameNameConflictText}");
         if (!Client.Term.IsGrant)
             return new(Id, TicketStatus.Revoked, Holder: "", "no site takes it until it is granted");
-        // The time until a majority of the arbiters have ended their quarantine. An arbiter to which the ticket is new
-        // grants no new lease during that time, because it may have lost its record of an existing one.
+
+        // The ticket is granted, but vacant. An arbiter to which the ticket is new grants no lease for a while (its
+        // quarantine), because it may have lost its record of an existing lease. Find the time until a majority of the
+        // arbiters have ended their quarantine.
         var quarantineTicks =
             Client.Answers.Select(each => each.Quarantine.Ticks).Order().ElementAt(Client.Ticket.Majority - 1);
         var explanation = quarantineTicks > 0

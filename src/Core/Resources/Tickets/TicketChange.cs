@@ -1,12 +1,15 @@
 namespace Ocf.Resources;
 
-/// <summary>
-/// Executes an operator's grant or revocation in two rounds of arbiter calls: the first reads the current term, and the
-/// second writes the next.
-/// </summary>
+/// <summary>Executes an operator's command to grant a ticket to this site, or to revoke the ticket.</summary>
 /// <remarks>
-/// A term is the version of the ticket's assignment. The client's <c>Term</c> is the latest that a majority of the
-/// arbiters has, and its <c>NewestTerm</c> is the latest that it has seen or proposed.
+/// The arbiters store the latest grant or revocation as a "term", and each command writes a later term. The command
+/// needs two rounds, in each of which the <see cref="TicketClient"/> calls all arbiters:
+/// <list type="number">
+/// <item>The first round reads the current term and holder. The command may then be refused, or be unnecessary.</item>
+/// <item>The second round proposes the next term. The command is done if a majority stores that term.</item>
+/// </list>
+/// <c>client.Term</c> is the latest term that a majority has. <c>client.NewestTerm</c> is the latest that the client
+/// has seen or proposed, so the two differ while only a minority has the newest.
 /// </remarks>
 internal sealed class TicketChange(string site, TicketClient client, ChangeTicket request)
 {
@@ -22,6 +25,8 @@ internal sealed class TicketChange(string site, TicketClient client, ChangeTicke
     public OrderAnswered? Advance()
     {
         if (client.IsRoundInProgress) return null;
+
+        // The second round has ended: see whether a majority has stored the proposed term.
         if (_proposedTerm is { } proposed)
         {
             if (client.Term == proposed) return new(OperatorOutcome.Done, Why: "");
@@ -30,12 +35,14 @@ internal sealed class TicketChange(string site, TicketClient client, ChangeTicke
             return new(OperatorOutcome.Unknown, "too few arbiters have confirmed it; it may still take effect");
         }
 
+        // The first round has ended: propose the next term, unless the command can be answered already.
         if (_hasStartedFirstRound)
         {
             if (CheckFirstRound() is { } answer) return answer;
             _proposedTerm = client.Propose(request.IsGrant);
         }
 
+        // Start a round: the first on the first call, and otherwise the second.
         _hasStartedFirstRound = true;
         client.PollSoon();
         return null;
@@ -51,12 +58,14 @@ internal sealed class TicketChange(string site, TicketClient client, ChangeTicke
     {
         if (client.Answers.Count < client.Ticket.Majority)
             return Refuse($"no majority of the arbiters answers ({ResourceStatus.TruncateReason(client.Faults[0])})");
-        // A holder counts only if it holds the ticket in the newest term. An empty name means no holder.
+        // client.Holder is the site that a majority names. It counts only if an arbiter says that the site holds the
+        // ticket in the newest term (HeldIn), and not just in an earlier one. An empty name means no holder.
         var currentHolder = client.Answers.Any(each => each.Holder == client.Holder && each.HeldIn == client.NewestTerm)
             ? client.Holder
             : "";
         var isInRequestedState = request.IsGrant ? currentHolder == site : !client.Term.IsGrant;
-        if (client.Term == client.NewestTerm && isInRequestedState)
+        var hasMajorityNewestTerm = client.Term == client.NewestTerm;
+        if (hasMajorityNewestTerm && isInRequestedState)
             return new OrderAnswered(OperatorOutcome.Done, Why: "", WasSoAlready: true);
 
         // A revocation needs no further check.
@@ -71,16 +80,18 @@ internal sealed class TicketChange(string site, TicketClient client, ChangeTicke
     }
 
     /// <summary>
-    /// Returns why the sites may not all have the same ticket configuration, or null if they do. They have the same
-    /// arbiters if every arbiter has been asked by every site, and all have named the same number of arbiters.
+    /// Returns why the sites may not all have the same ticket configuration, or null if they do. This site cannot read
+    /// the other sites' files, so it relies on what each arbiter reports about their requests. The sites have the same
+    /// arbiters if every site has asked every arbiter, and all sites have named the same number of arbiters.
     /// </summary>
     private string? FindConfigurationMismatch()
     {
-        // Unseen and Differing each hold the name of a site, or are empty.
         if (client.Faults is [var fault, ..])
             return $"an arbiter does not answer ({ResourceStatus.TruncateReason(fault)})";
+        // Unseen names a site that has not asked this arbiter yet, and so may have other arbiters in its file.
         if (client.Answers.FirstOrDefault(each => each.Unseen != "") is { } incompleteAnswer)
             return $"'{incompleteAnswer.Unseen}' has not asked each arbiter for it with these sites and arbiters";
+        // Differing names a site that asks for a different reservation time than this site.
         if (client.Answers.FirstOrDefault(each => each.Differing != "") is { } differingAnswer)
             return $"'{differingAnswer.Differing}' has another 'expire' or 'acquire-after'";
         return null;

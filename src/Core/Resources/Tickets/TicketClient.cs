@@ -16,11 +16,14 @@ internal enum TicketDuty
     Keep,
 
     /// <summary>
-    /// The node lets a revoked lease expire: the members are idle, but an absent node may still have the lease.
+    /// The node lets a revoked lease expire. The members are idle, that is, run none of the ticket's resources, but an
+    /// absent node may still use the lease.
     /// </summary>
     Expire,
 
-    /// <summary>The node releases a revoked lease: every node is off, or is idle and knows the term.</summary>
+    /// <summary>
+    /// The node releases a revoked lease, because every node is either off, or is idle and knows of the revocation.
+    /// </summary>
     Release,
 }
 
@@ -30,15 +33,19 @@ internal enum TicketDuty
 /// counts from the start of that round, and is never stored.
 /// </summary>
 /// <remarks>
-/// <para>
-/// A site without the ticket queries until a majority reports it as available, waits for the sites ranked before it,
-/// and acquires it. It then renews the lease whenever that is old enough. A grant, revocation or handover begins a new
-/// term. The old lease is then draining: nothing starts under it, and it is released once the resources have stopped.
-/// </para>
+/// A term is a numbered decision about the ticket: an operator's grant or revocation, or a handover from one site to
+/// another. The life of a lease is:
+/// <list type="number">
+/// <item>A site without the ticket queries until a majority of the arbiters reports it as available.</item>
+/// <item>The site waits some rounds for the sites that are ranked before it, and then acquires the ticket.</item>
+/// <item>It renews the lease periodically.</item>
+/// <item>When a new term begins, the old lease is draining: no resource starts under it.</item>
+/// <item>The site releases the draining lease once the resources have stopped.</item>
+/// </list>
 /// <para>
 /// An arbiter that grants a lease reserves the ticket, that is, refuses it to other sites for somewhat longer than the
 /// lease. A reservation names the site and a lessee: a random id that tells this cluster from a clone or a restored
-/// backup with the same name.
+/// backup with the same name. Release 0.2.0 of Ocf has no lessees, and its reservations have the lessee zero.
 /// </para>
 /// </remarks>
 /// <param name="site">The name of this node's site.</param>
@@ -46,7 +53,7 @@ internal enum TicketDuty
 /// <param name="lessee">Random for each incarnation; zero for a site of release 0.2.0.</param>
 internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong lessee = 0)
 {
-    /// <summary>How many times faster than normal the arbiters are polled while the site is inheriting.</summary>
+    /// <summary>How many times faster the arbiters are polled while <see cref="IsInheriting"/> is set.</summary>
     private const int InheritingPollFactor = 4;
 
     /// <summary>How many more vacant rounds a site waits than the site ranked before it, before it acquires.</summary>
@@ -62,13 +69,14 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     // The number of consecutive "vacant" rounds, in which a majority would have let this site acquire the ticket.
     private int _consecutiveVacantRounds;
 
-    // Whether a reservation that has this site's name but no lessee was made by this cluster. An arbiter of release
-    // 0.2.0 stores no lessee.
+    // Whether a reservation that has this site's name but no lessee was made by this cluster. Only an arbiter of
+    // release 0.2.0 makes such reservations.
     private bool _ownsUnnamedReservation;
 
     // Whether this node has given up its lessee, after which it only queries.
     private bool _hasEndedLessee;
 
+    /// <summary>The lessee that this node now uses, and the other lessees that belong to this cluster.</summary>
     public SiteLessees Lessees { get; private set; } = new(lessee);
 
     /// <summary>Whether the site has no lease, but still runs resources that an earlier incarnation started.</summary>
@@ -85,10 +93,12 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
 
     public ArbitratedTicket Ticket { get; set; } = ticket;
 
-    /// <summary>The greatest term that this node has seen or proposed.</summary>
+    /// <summary>The greatest term that this node has seen or proposed, even if no majority has it yet.</summary>
     public TicketTerm NewestTerm { get; private set; } = TicketTerm.None;
 
-    /// <summary>The greatest term that a majority has, so that no lease of an earlier one can be acquired.</summary>
+    /// <summary>
+    /// The greatest term that a majority of the arbiters has. No lease of an earlier term can be acquired.
+    /// </summary>
     public TicketTerm Term { get; private set; } = TicketTerm.None;
 
     /// <summary>The term of the site's latest lease, and when that lease expires.</summary>
@@ -128,7 +138,8 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         .FirstOrDefault();
 
     /// <summary>
-    /// The candidate sites that a majority of the arbiters has named, in the order of the cluster file.
+    /// The other sites that would acquire the ticket, according to a majority of the arbiters. Each has the worst
+    /// shortfall reported for it. They are in the order of the cluster file.
     /// </summary>
     private IEnumerable<CandidateSite> Candidates =>
         from name in Ticket.Sites
@@ -177,13 +188,15 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
 
     public void PollSoon() => NextPoll = default;
 
+    /// <summary>Returns this node's term and remaining lease, to be sent to the other nodes of the site.</summary>
     public SharedTicket CreateReport(Instant now, bool isIdle, bool inherits) => new(
         Ticket.Id, Term, Lease.Term, now < Lease.Until ? Lease.Until - now : TimeSpan.Zero, isIdle, Lessees.Current,
         inherits);
 
     /// <summary>
-    /// Adopts the term, lessee and lease that a peer has reported. Its remaining lease counts from
-    /// <paramref name="askedAt"/>, a time before the peer measured it, and is ignored if no such time is known.
+    /// Adopts the term, lessee and lease that a peer has reported. The peer's remaining lease is counted from
+    /// <paramref name="askedAt"/>, a time before the peer measured it, so it never ends later here than at the peer.
+    /// If <paramref name="askedAt"/> is null, the peer's lease is ignored.
     /// </summary>
     public void ApplyPeerReport(SharedTicket report, Instant? askedAt)
     {
@@ -208,19 +221,14 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         AdoptReservedLessee(now);
         var activeStance = IsInheriting ? TicketStance.Inherits : TicketStance.Wants;
         var stance = duty == TicketDuty.Watch ? TicketStance.Watches : activeStance;
-        // An arbiter counts this lessee as silent after one and a half poll intervals without a request.
-        var maxSilence = new TimeSpan(Ticket.PollInterval.Ticks * 3 / 2);
-        var request = new TicketRequest(
-            Ticket.Id, [.. Ticket.Sites.Order(StringComparer.Ordinal)], Ticket.Arbiters.Count, Ticket.ReservationTime,
-            NewestTerm, action, action == TicketAction.Renew ? Lease.Term : Term, Lessees.Current, stance, maxSilence,
-            Lessees.Predecessor, Shortfall);
+        var request = CreateRequest(action, stance);
         _ownsUnnamedReservation |= action == TicketAction.Acquire;
 
         // A renewal counts only if it succeeds before the lease ends, because an arbiter that has lost its store
         // accepts any renewal, even of a lease that has expired.
         //
-        // An acquisition counts only if it succeeds within acquire-after. In a longer round, an arbiter could answer,
-        // be wiped, and renew another site's lease, before the last answer of the majority arrives.
+        // An acquisition counts only if it succeeds within the setting acquire-after. In a longer round, an arbiter
+        // could grant the lease, lose its store, and renew another site's lease, all before the majority is complete.
         var deadline = action == TicketAction.Renew ? Lease.Until : now + Ticket.AcquireAfter;
         var firstCallId = lastCallId + 1;
         _round = new Round(firstCallId, request, deadline, now + Ticket.Expire, Ticket.Arbiters, Lease.Until);
@@ -233,6 +241,17 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         lastCallId += Ticket.Arbiters.Count;
         return [.. Ticket.Arbiters
             .Select((each, i) => new ArbiterCall(firstCallId + i, each, request, Ticket.PollInterval))];
+    }
+
+    private TicketRequest CreateRequest(TicketAction action, TicketStance stance)
+    {
+        // An arbiter counts this lessee as silent after one and a half poll intervals without a request.
+        var maxSilence = new TimeSpan(Ticket.PollInterval.Ticks * 3 / 2);
+        // A draining lease is renewed in its own, older term.
+        var requestTerm = action == TicketAction.Renew ? Lease.Term : Term;
+        return new TicketRequest(
+            Ticket.Id, [.. Ticket.Sites.Order(StringComparer.Ordinal)], Ticket.Arbiters.Count, Ticket.ReservationTime,
+            NewestTerm, action, requestTerm, Lessees.Current, stance, maxSilence, Lessees.Predecessor, Shortfall);
     }
 
     public void OnReply(Instant now, ArbiterReply reply)
@@ -270,6 +289,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         // If another site holds the ticket and this round has not extended the lease, drop the lease. Either it was
         // released, or a clock has stood still and the lease has lasted too long. Dropping it then limits the harm.
         if (IsHeldElsewhere && Lease.Until == round.PreviousLeaseEnd) Lease = (Lease.Term, default);
+        // The lease is over, and a majority no longer has a reservation for this site.
         if (now >= Lease.Until && IsMajority(each => each.Holder != site)) _ownsUnnamedReservation = false;
         _consecutiveVacantRounds = IsMajority(each => MayAcquire(each) && each.Term == Term)
             ? Math.Min(_consecutiveVacantRounds + 1, MaxVacantRounds)
@@ -288,12 +308,16 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     }
 
     /// <summary>
-    /// Whether an answer lets this node acquire. An arbiter of release 0.2.0 offers a reserved ticket to any cluster
-    /// with the holder's name, so that needs an extra check.
+    /// Whether an answer lets this node acquire. An arbiter of release 0.2.0 cannot tell this cluster from a clone, so
+    /// it offers a reserved ticket to any cluster with the holder's name. Such an offer counts only if this cluster
+    /// made the reservation, or still runs the resources.
     /// </summary>
-    private bool MayAcquire(TicketAnswer answer) =>
-        answer.IsAvailable
-            && (answer.Holder != site || answer.Lessee != 0 || IsReservedForThisCluster(answer) || IsInheriting);
+    private bool MayAcquire(TicketAnswer answer)
+    {
+        if (!answer.IsAvailable) return false;
+        var isUnnamedReservationOfThisSite = answer.Holder == site && answer.Lessee == 0;
+        return !isUnnamedReservationOfThisSite || IsReservedForThisCluster(answer) || IsInheriting;
+    }
 
     /// <summary>
     /// Adopts the lessee under which the arbiters have reserved the ticket for this cluster. A previous coordinator may
@@ -316,6 +340,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     {
         if (duty == TicketDuty.Watch || _hasEndedLessee) return TicketAction.Query;
         var state = GetLeaseStateAt(now);
+        // Expire is the length of a lease, so this is true once the lease is at least RenewalFreq old.
         var isRenewalDue = Lease.Until - now <= Ticket.Expire - Ticket.RenewalFreq;
         var renewOrQuery = isRenewalDue ? TicketAction.Renew : TicketAction.Query;
         if (state == LeaseState.Held) return renewOrQuery;
@@ -324,7 +349,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         var rank = Holder == site ? 0 : sitesInTurn.ToList().IndexOf(site);
         if (Term.IsGrant && _consecutiveVacantRounds > RoundsPerRank * rank && ShouldAcquire())
             return TicketAction.Acquire;
-        // Release as long as any arbiter still has a reservation of this cluster from an earlier term.
+        // Release as long as any arbiter still has a reservation that this cluster made (HeldIn) in an earlier term.
         if (duty == TicketDuty.Release
             && Answers.Any(each => IsReservedForThisCluster(each) && each.HeldIn.Precedes(Term)))
             return TicketAction.Release;

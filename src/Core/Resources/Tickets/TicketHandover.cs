@@ -3,18 +3,21 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Decides when the holder of a ticket hands it over to another site. A handover only begins a new term (a new version
-/// of the ticket's assignment), as an operator's grant does. So a wrong decision here cannot let two sites run at once.
+/// Decides when the site that holds a ticket hands it over to another site. A handover only begins a new term (a new
+/// version of the ticket's assignment), as an operator's grant does. So a wrong decision here cannot let two sites run
+/// at once.
 /// </summary>
 /// <remarks>
 /// <para>
 /// The "service" is the resources that depend on the ticket. A site's "shortfall" is how many of them it could not run,
-/// and a "better" site has a lower shortfall.
+/// and a "better" site has a lower shortfall. A handover goes as follows:
 /// </para>
-/// <para>
-/// A "streak" is a series of handovers during which the service never ran for long. A lease is "draining" once a later
-/// term is known: the site stops the resources, and then releases the lease.
-/// </para>
+/// <list type="number">
+/// <item>The holder sees a better site for the ticket's <c>expire</c> time, and proposes a term for that site.</item>
+/// <item>Once a majority of the arbiters has the new term, the holder's lease is "draining".</item>
+/// <item>The holder stops the service, and releases the lease.</item>
+/// </list>
+/// <para>A "streak" is a series of handovers during which the service never ran for long.</para>
 /// </remarks>
 internal sealed class TicketHandover(string site, TicketClient client)
 {
@@ -48,21 +51,24 @@ internal sealed class TicketHandover(string site, TicketClient client)
     // because this site looks as good for a moment whenever one of its failures expires.
     private (Instant First, Instant Last)? _betterSiteSeen;
 
-    /// <summary>Whether the service has run long enough in this term to end a streak of handovers.</summary>
+    /// <summary>Whether this term is part of a streak, and the service has run long enough in it to end that.</summary>
     public bool HasServedStably => _stableServiceTerm == client.Term && client.Term.Streak > 0;
 
     /// <summary>The number of handovers in a row that have not led to a lasting service.</summary>
     private int Streak => HasServedStably ? 0 : client.Term.Streak;
 
+    /// <summary>Returns a warning for the operator if this site cannot run the service; otherwise null.</summary>
     public Finding? GetFindingAt(Instant now)
     {
         var id = client.Ticket.Id;
         var state = client.GetLeaseStateAt(now);
-        // Warn if a granted ticket would be of no use here, or if this site holds it and cannot run all resources.
-        // Missing names a resource that cannot run here.
-        if (state == LeaseState.None && client.Term.IsGrant
-            && _lastUse is { Shortfall: TicketUse.Unusable, Missing: not "" })
+        // Warn if the ticket is granted, and this site, which has no lease, could run none of the service.
+        // Missing is the id of a resource that cannot run here, or empty if none is known.
+        var isSiteUnusable = _lastUse is { Shortfall: TicketUse.Unusable, Missing: not "" };
+        if (state == LeaseState.None && client.Term.IsGrant && isSiteUnusable)
             return NotUsableFinding.About(id, _lastUse.Missing);
+
+        // Warn if this site holds the ticket, but would hand it over to a better site.
         if (state != LeaseState.Held || !_lastUse.MayMove) return null;
         return HeldButUnusableFinding.About(id, _lastUse.Missing, DescribeOutlook());
     }
@@ -76,6 +82,7 @@ internal sealed class TicketHandover(string site, TicketClient client)
             : "no other site is known to do better";
     }
 
+    /// <summary>Records the term in which, according to another node, the service has run stably.</summary>
     public void OnPeerReport(SharedTicket report)
     {
         if (report.HasServed) _stableServiceTerm = _stableServiceTerm.MaxWith(report.Term);
@@ -108,11 +115,16 @@ internal sealed class TicketHandover(string site, TicketClient client)
     }
 
     /// <summary>
-    /// Replaces <see cref="Advance"/> while the site shuts down. Returns true if waiting longer would not help.
+    /// Hands the ticket over without delay, and is called instead of <see cref="Advance"/> while the site shuts down.
     /// </summary>
     /// <param name="now">The current time.</param>
-    /// <param name="mayBeRestart">The site has one member, so each restart of a daemon looks like this.</param>
-    /// <param name="mayRelease">No absent node stands in the way of a release.</param>
+    /// <param name="mayBeRestart">
+    /// The site has only one member, so a restart of its daemon cannot be told from a shutdown of the site.
+    /// </param>
+    /// <param name="mayRelease">Whether the lease may be released. An absent node can prevent that.</param>
+    /// <returns>
+    /// True if the shutdown may proceed, because the handover is complete or is not possible. False to keep waiting.
+    /// </returns>
     public bool TryHandOverForShutdown(Instant now, bool mayBeRestart, bool mayRelease)
     {
         client.Shortfall = TicketUse.Unusable;
@@ -121,10 +133,12 @@ internal sealed class TicketHandover(string site, TicketClient client)
         if (state == LeaseState.None || !mayRelease || client.Answers.Count < client.Ticket.Majority) return true;
         // The handover has begun. It is complete once this node has released the lease, or the ticket is free.
         if (state == LeaseState.Draining) return client.ReleasedTerm == client.Term || client.Holder == "";
-        // A site that may only be restarting names itself. The arbiters then delay the release, so that its next
-        // incarnation can take the reservation over.
+        // A site that may only be restarting hands the ticket over to itself. The arbiters then delay the release, so
+        // that the restarted daemon can take the ticket back.
         if (client.BetterSite is { } successor) client.HandOver(mayBeRestart ? site : successor, Streak);
-        // Keep waiting while the new term is only proposed, and no majority of the arbiters has confirmed it.
-        return client.NewestTerm == client.Term;
+
+        // Keep waiting while a new term is only proposed, and no majority of the arbiters has confirmed it.
+        var hasUnconfirmedTerm = client.NewestTerm != client.Term;
+        return !hasUnconfirmedTerm;
     }
 }

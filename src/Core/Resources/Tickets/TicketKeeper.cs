@@ -12,18 +12,22 @@ namespace Ocf.Resources;
 /// </summary>
 /// <remarks>
 /// <para>
-/// This folder holds both ends of arbitrated tickets. At a site, <c>TicketKeeper</c> has a <c>SiteTicket</c> for each,
-/// <c>TicketClient</c> polls the arbiters, and <c>TicketChange</c> grants or revokes. At an arbiter,
-/// <c>TicketService</c> has a <c>ServedTicket</c> for each, which is reserved for one site at a time.
+/// Each ticket has a <c>SiteTicket</c> with this node's state for it. Its <c>Client</c> polls the arbiters and holds
+/// the lease. Its <c>Router</c> sends those calls, through a peer (a "relay") if an arbiter does not answer this node.
+/// Its <c>Handover</c> passes the ticket to another site. The arbiters' side is <c>TicketService</c>.
 /// </para>
 /// <para>
-/// A node is idle for a ticket if no resource of the ticket is active on it, and none can start. After a revocation or
-/// a handover the lease is draining: the coordinator may release it only when every node is idle or off. A lessee is a
-/// random id under which a site holds a ticket, which tells it from a clone with the same name.
+/// A node is "idle" for a ticket if no resource of the ticket is active on it, and none can start. After a revocation
+/// or a handover the lease is "draining": the coordinator may release it only when every node is idle or off.
 /// </para>
 /// <para>
-/// Leases are shared in an exchange of three messages: an opening, an answer, and a last answer. Each answer echoes the
-/// send time of the message before it, so both nodes can count the other's remaining lease on their own clock.
+/// A "lessee" is a random id under which a site holds a ticket. By this id the arbiters distinguish the site from a
+/// copy of it that has the same name.
+/// </para>
+/// <para>
+/// Leases are shared in an "exchange" of three <c>TicketsShared</c> messages: n1 sends an opening, n2 answers, and n1
+/// sends a last answer. Each answer echoes the send time of the message before it, so both nodes can count the other's
+/// remaining lease on their own clock.
 /// </para>
 /// </remarks>
 internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
@@ -44,6 +48,8 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
 
     // Tracks which of the absent nodes are known off.
     private readonly AbsentNodeTracker _absentNodes = new();
+
+    // The nodes that have stopped their daemon, and left their resources running.
     private NodeSet _detached;
 
     // The ids of the tickets that the resource manager of this node last reported as idle, running and stopped.
@@ -58,7 +64,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     private (IReadOnlyList<string> Tickets, Instant Since)? _siteShutdown;
     private bool _hasCompletedShutdown;
 
-    // The random id that this incarnation generated. See SiteLessees.
+    // The lessee id that this incarnation generated.
     private ulong _lessee;
 
     // The leases as last raised to the other components.
@@ -68,7 +74,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     private NodeSet _peersAnsweredInView;
     private NodeSet _peersAnsweredInExchange;
 
-    // For each ticket, the state that was last sent to the peers. A change begins a new exchange.
+    // For each ticket, the state that was last sent to the peers. It is only compared, in ShareChanges.
     private (TicketTerm Term, Instant Until, bool IsIdle, ulong Lessee, bool Inherits, int Unreached)[]
         _lastSharedState = [];
     private Instant _now;
@@ -202,6 +208,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
                 break;
         }
 
+        // Skip the work in a cluster without tickets, unless a removed ticket's lease or a shutdown is outstanding.
         if (_tickets.Count + _publishedLeases.Length > 0 || _siteShutdown is not null) Advance(effects);
     }
 
@@ -224,6 +231,8 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
         _idleTicketIds = idle.Tickets;
         _runningTicketIds = idle.Running;
         _stoppedTicketIds = idle.Stopped;
+
+        // The last node of a site that is being stopped node by node has no quorum.
         if (_quorumDecision is { Quorate: false }) EndLessees(effects);
     }
 
@@ -255,9 +264,9 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     }
 
     /// <summary>
-    /// Gives up the lessees when the last node of the site leaves, and stores them, so that the node can take over the
-    /// arbiters' reservations when it returns. This is safe only if every other node is off, and this node has stopped
-    /// its resources.
+    /// Stops using the site's lessee ids when the last node of the site leaves, and writes them to disk. The arbiters
+    /// still reserve the tickets for these ids, so the node can take over the reservations when it returns. This is
+    /// safe only if every other node is off, and this node has stopped its resources.
     /// </summary>
     private void EndLessees(Effects effects)
     {
@@ -322,7 +331,8 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
         foreach (var each in shared.Tickets)
         {
             if (FindTicket(each.Ticket) is not { } ticket) continue;
-            // A member that was suspended must not bring an old lease back to its site.
+            // A member that was suspended may report an old lease after another site has got the ticket. The
+            // coordinator then ignores the lease, by passing no time from which to count it.
             var ignoresLease = IsCoordinator && ticket.Client.IsHeldElsewhere;
             ticket.OnPeerReport(from, each, ignoresLease ? null : askedAt);
         }
@@ -386,6 +396,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     private void ShareChanges(Effects effects)
     {
         // Only the coordinator announces a changed lease, and unreachable arbiters matter only if there are relays.
+        // Term identifies the ticket's latest grant or revocation.
         var state = _tickets.Select(each => (
             each.Client.Term,
             Until: IsCoordinator ? each.Client.Lease.Until : default,
@@ -447,15 +458,20 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
             return hasWaitedLongEnough || ticket.Handover.TryHandOverForShutdown(_now, mayBeRestart, mayRelease);
         }
 
-        // A ticket that the manager's report leaves out is unusable. Without any report, it counts as fully usable.
-        var use = _ticketUses?.FirstOrDefault(each => each.Ticket == ticket.Id, new(ticket.Id, TicketUse.Unusable));
-        ticket.Handover.Advance(_now, use ?? new(ticket.Id, Shortfall: 0), mayAct);
+        // A ticket that the resource manager's report leaves out is unusable. Without any report, the ticket counts as
+        // fully usable: its shortfall, the number of its resources that would not run at this site, is zero.
+        var reportedUse = _ticketUses?.FirstOrDefault(
+            each => each.Ticket == ticket.Id, new(ticket.Id, TicketUse.Unusable));
+        var use = reportedUse ?? new TicketUse(ticket.Id, Shortfall: 0);
+        ticket.Handover.Advance(_now, use, mayAct);
         return true;
     }
 
     /// <summary>
-    /// Decides what this node does about the lease. Releasing it lets another site start the resources, and so needs
-    /// the same evidence as a recovery within the site: each node has stopped them, or is known off.
+    /// Decides what this node does about the lease: only query the arbiters (<c>Watch</c>), acquire and renew it
+    /// (<c>Keep</c>), or, once it is revoked, <c>Release</c> it or let it <c>Expire</c>. Releasing it lets another site
+    /// start the resources, and so needs the same evidence as a recovery within the site: each node has stopped them,
+    /// or is known off.
     /// </summary>
     private TicketDuty GetDuty(SiteTicket ticket)
     {
@@ -466,7 +482,8 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
         // members (scenario a-ticket-expires-without-quorum-or-disk).
         var members = view.Nodes & cluster.MemberNodes;
         var responsiveMembers = (_peersAnsweredInExchange + self) & members;
-        if (2 * responsiveMembers.Count <= members.Count) return TicketDuty.Watch;
+        var hasResponsiveMajority = 2 * responsiveMembers.Count > members.Count;
+        if (!hasResponsiveMajority) return TicketDuty.Watch;
 
         // Keep renewing while a node that may run the resources is sure to stop them, because it is in the view or will
         // be fenced. Detached nodes are not fenced. If no such stop can be expected, the lease has to expire.

@@ -5,26 +5,37 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// The version of a ticket's assignment. Each operator command begins a new term, and so does a handover by the holder.
-/// The greater term wins, and a failover does not change the term.
+/// The version of a ticket's assignment to a site. Each operator command begins a new term. So does a handover, in
+/// which the holder passes the ticket to a site that can run more of its resources. The greater term wins, and a
+/// failover does not change the term.
 /// </summary>
 /// <remarks>
-/// The messages in this file use three more concepts. An arbiter that leases the ticket to a site also makes a
-/// reservation: it refuses the ticket to other sites until the lease is over and the resources have had time to stop. A
-/// lessee is a random id in the reservation, which tells the holder from a clone or a restored backup with the same
-/// site name. An arbiter to which a ticket is new may have lost a reservation, so it is in quarantine for one
-/// reservation time, during which it only renews existing leases.
+/// The messages in this file use three more concepts:
+/// <list type="bullet">
+/// <item>
+/// Reservation. When an arbiter leases the ticket to a site, it refuses the ticket to other sites until the lease is
+/// over and the resources have had time to stop.
+/// </item>
+/// <item>
+/// Lessee. This random id in the reservation distinguishes the real holder from a cloned cluster or a restored backup
+/// with the same site name.
+/// </item>
+/// <item>
+/// Quarantine. An arbiter that sees a ticket for the first time may have lost a reservation along with its disk. So
+/// for one reservation time it only renews existing leases, and gives out no new one.
+/// </item>
+/// </list>
 /// </remarks>
 /// <param name="Number">
-/// Four bit fields, from the highest bits down: the count of commands, the count of handovers since the last command,
-/// the <see cref="Streak"/>, and the count of commands from release 0.2.0. Because commands have the highest bits, no
-/// handover overtakes a command that is given at the same time.
+/// Four bit fields: the count of commands (from bit 40), the count of handovers since the last command (from bit 20),
+/// the <see cref="Streak"/> (from bit 16), and the count of commands given on nodes of release 0.2.0 (from bit 0).
+/// Commands have the highest bits, so a command wins against a handover that happens at the same time.
 /// </param>
 /// <param name="Site">Where the ticket was granted; empty if it was revoked.</param>
 [Wire]
 internal readonly partial record struct TicketTerm(ulong Number, [Max(ArbitratedTicket.MaxNameLength)] string Site)
 {
-    // The units of the bit fields in Number: commands from bit 40, handovers from bit 20, and the streak from bit 16.
+    // Adding one of these to Number increments that bit field.
     private const ulong CommandStep = 1UL << 40;
     private const ulong HandoverStep = 1UL << 20;
     private const ulong StreakStep = 1UL << 16;
@@ -34,12 +45,15 @@ internal readonly partial record struct TicketTerm(ulong Number, [Max(Arbitrated
     public bool IsGrant => Site != "";
 
     /// <summary>
-    /// Whether a handover began this term. A node of release 0.2.0 adds one to the number for a command, so a lowest
-    /// field above zero means that such a command came after the last handover.
+    /// Whether a handover began this term. A handover clears the lowest field, and a node of release 0.2.0 increments
+    /// that field for a command. So if the field is above zero, such a command came after the last handover.
     /// </summary>
     public bool IsHandover => HandoverCount > 0 && LegacyCommandCount == 0;
 
-    /// <summary>The handovers in a row by sites that could not use the ticket.</summary>
+    /// <summary>
+    /// The number of handovers in a row after which the resources have not run for long. It is limited, so that sites
+    /// do not pass the ticket back and forth endlessly.
+    /// </summary>
     public int Streak => IsHandover ? (int)StreakField : 0;
 
     private ulong HandoverCount => Number % CommandStep / HandoverStep;
@@ -96,8 +110,8 @@ internal enum TicketStance
     Wants,
 
     /// <summary>
-    /// The site's daemons have restarted and found the resources still running. That shows that the sender is the real
-    /// holder, because a cluster that was started from a copy of its disks would find them stopped.
+    /// The sender claims the reservation of its site's earlier lessee, because the site's daemons have restarted and
+    /// found the resources still running. A cluster that was started from a copy of the disks would find them stopped.
     /// </summary>
     Inherits,
 }
@@ -121,7 +135,7 @@ internal enum TicketStance
 /// The lessee that the site gave up at its last shutdown (<see cref="EndedLessee"/>); zero for none.
 /// </param>
 /// <param name="Shortfall">
-/// How far the site falls short of running the ticket's resources; see <see cref="TicketUse"/>.
+/// The number of the ticket's resources that would not run at the site; <see cref="TicketUse.Unusable"/> if none would.
 /// </param>
 [Wire(42, 0), Since(FeatureLevel.Tickets)]
 internal sealed partial record TicketRequest(
@@ -179,7 +193,7 @@ internal sealed partial record TicketAnswer(
 }
 
 /// <summary>A site with quorum that asks for a ticket, and could use it.</summary>
-/// <param name="Shortfall">See <see cref="TicketUse"/>.</param>
+/// <param name="Shortfall">The number of the ticket's resources that would not run at that site.</param>
 [Wire, Since(FeatureLevel.TicketHandovers)]
 internal readonly partial record struct CandidateSite(
     [Max(ArbitratedTicket.MaxNameLength)] string Site, [Max(TicketUse.Unusable)] int Shortfall);
@@ -189,8 +203,9 @@ internal readonly partial record struct CandidateSite(
 internal sealed partial record TicketRefused([Max(200)] string Why) : Message;
 
 /// <summary>
-/// Shares leases between a coordinator and another node of its view. An exchange has three messages, so that each side
-/// gets an answer to one of its own, and can count a lease from a time on its own clock.
+/// Shares leases between a coordinator and another node of its view. An exchange has three messages: A to B, B to A,
+/// and A to B again. So each side gets an answer to a message of its own, and can count the lease's remaining time from
+/// the moment at which it sent that message. The nodes' clocks therefore need not agree.
 /// </summary>
 /// <param name="SentAt">In ticks of the sender's clock.</param>
 /// <param name="Echo">The <c>SentAt</c> of the message that this one answers; absent in the first.</param>
@@ -276,11 +291,13 @@ internal sealed partial record TicketRecord(
 }
 
 /// <summary>
-/// A lessee that the last node of a site gave up as it shut down, after it had stopped the resources. When the node
-/// returns, it names this lessee as its predecessor, and so takes over the reservation at once. A lessee in use is
-/// never stored, because a copy of the disk could then pose as the holder. Storing an ended one is safe: the first
-/// cluster that names it replaces it in the reservation with its own lessee, so a second one gets nothing.
+/// A lessee that a site gave up when its last node shut down, after the resources had stopped. When that node returns,
+/// it names this lessee as its predecessor, and so gets the reservation at once.
 /// </summary>
+/// <remarks>
+/// A lessee in use is never stored, because a copy of the disk could then pose as the holder. An ended lessee is safe
+/// to store, because it works only once: the arbiter replaces it with the lessee of the first cluster that names it.
+/// </remarks>
 [Wire, Since(FeatureLevel.TicketLessees)]
 internal readonly partial record struct EndedLessee(
     [Max(ArbitratedTicket.MaxNameLength)] string Ticket, [Fixed64] ulong Lessee);

@@ -36,9 +36,11 @@ internal sealed class TicketService : IArbiterService
             return new TicketRefused($"'{site}' is no site of the ticket with that name; choose another name");
         if (knownTicket is not null && knownTicket.Matches(ticketRequest))
             return knownTicket.HandleRequest(now, site, ticketRequest, effects);
+
         // The request describes a new ticket, or a known one with other sites or arbiters. A known ticket may be
         // redefined only while it is unused, and only by a sender that has never seen it granted or revoked.
-        if (knownTicket is not null && !(knownTicket.IsUnused(now) && ticketRequest.Newest == TicketTerm.None))
+        var senderKnowsNoTerm = ticketRequest.Newest == TicketTerm.None;
+        if (knownTicket is not null && !(knownTicket.IsUnused(now) && senderKnowsNoTerm))
             return new TicketRefused("it has other 'sites', or another number of 'arbiters'; compare the files");
         if (knownTicket is null && _tickets.Values.Count(each => each.Record.Sites.Contains(site)) >= MaxPerSite)
             return new TicketRefused($"it has {MaxPerSite} tickets of '{site}'; remove and readmit that cluster");
@@ -69,15 +71,18 @@ internal sealed class TicketService : IArbiterService
     public IEnumerable<TicketRecord> GetRecordsAt(Instant now, string site) =>
         _tickets.Values.Where(each => each.Record.Sites.Contains(site)).Select(each => each.GetRecordAt(now));
 
-    /// <summary>The tickets that this site holds, and that a clone of the site also asks for.</summary>
+    /// <summary>Returns the site's tickets for which a second cluster also asks under the site's name.</summary>
     public IEnumerable<string> GetContestedTicketsAt(Instant now, string site) => _tickets.Values
         .Where(each => each.Record.Holder == site && each.IsCloneAskingAt(now))
         .Select(each => each.Record.Ticket);
 
     private static bool IsInvalid(TicketRequest request)
     {
+        // Reservation is how long the arbiter must refuse the ticket to other sites.
         if (request.Reservation <= TimeSpan.Zero || request.Reservation > 3 * ArbitratedTicket.MaxDuration) return true;
+        // Silence is the time without a request after which the holder is considered to have ended.
         if (request.Silence < TimeSpan.Zero || request.Silence > ArbitratedTicket.MaxDuration) return true;
+        // A sender cannot act in a term that is later than the newest term it knows.
         return request.Newest.Precedes(request.Term);
     }
 

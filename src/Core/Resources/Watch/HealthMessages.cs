@@ -41,13 +41,16 @@ public enum HealthOutcome
 /// <summary>
 /// A client reports the health of a resource to its node (paper 4.4.2). Each report is also a heartbeat.
 /// </summary>
-/// <param name="Token">The <c>OCF_TOKEN</c> of the instance that is meant; zero for the instance that runs.</param>
+/// <param name="Token">
+/// The value of <c>OCF_TOKEN</c> in the environment of the resource's instance that the report is about; zero for
+/// whichever instance runs.
+/// </param>
 /// <param name="Reason">One line for the status.</param>
 /// <param name="Evidence">For a failure, details that help to find its cause.</param>
 /// <param name="Instance">
-/// Identifies one run of the resource, by the number from an earlier <see cref="HealthNoted"/>. The report is ignored
-/// unless that run continues, so a retry cannot affect the next run. With zero, the report only asks for the current
-/// number. If null, the token alone identifies the instance.
+/// An optional second way to identify the instance: the number from an earlier <see cref="HealthNoted"/>. The report is
+/// ignored if the resource has restarted since, so a retried report cannot affect the next instance. Zero only asks for
+/// the current number. With null, the token alone identifies the instance.
 /// </param>
 [Wire(6, 16), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]

@@ -17,18 +17,19 @@ namespace Ocf.Resources;
 /// <param name="resourceNumber">Identifies the resource in timers.</param>
 internal sealed class InstanceHealth(Resource resource, int resourceNumber)
 {
+    /// <summary>How often the heartbeat is checked within the resource's <c>HeartbeatLimit</c>.</summary>
     private const int ChecksPerHeartbeatLimit = 4;
 
-    // The recent results of each monitor; index 0 is the default monitor. The first field has one bit per result, set
-    // if the result was bad, with the newest in the lowest bit. Concern describes the trouble that the last result
-    // reported; null if it reported none.
+    // The recent results of each monitor; index 0 is the default monitor.
+    // - The bit mask has one bit per result, set if the result was bad. The newest result is in the lowest bit.
+    // - Concern describes the trouble that the last result reported; null if it reported none.
     private (uint Bad, string? Concern)[] _monitors = new (uint, string?)[resource.Watch.Monitors.Count + 1];
 
     // The concern in the client's last health report; null if there was none.
     private string? _reportedConcern;
 
-    // A generation is a growing number that identifies one call of Begin, so that outdated timers can be told apart.
-    // This is the generation in which the current start-grace period began; zero outside such a period.
+    // The generation that was passed to Begin when the current start-grace period began; zero outside such a period.
+    // Here a generation is a growing number that identifies one call of Begin, so that outdated timers are ignored.
     private long _graceGeneration;
 
     // The heartbeat checks since the last heartbeat.
@@ -92,7 +93,8 @@ internal sealed class InstanceHealth(Resource resource, int resourceNumber)
     public bool IsUnmonitored { get; set; }
 
     /// <summary>
-    /// Records a monitor's result. Returns true if enough results in the window are bad to count as a failure.
+    /// Records a monitor's result. Returns true if the instance has failed: of the monitor's last <c>Window</c>
+    /// results, at least <c>Failures</c> are bad.
     /// </summary>
     public bool RecordMonitorResult(int monitor, bool isBad, string? concern)
     {
@@ -101,7 +103,8 @@ internal sealed class InstanceHealth(Resource resource, int resourceNumber)
         var countsAsBad = isBad && !IsInGrace;
         // Shift the new result in, and keep only the results within the window.
         var windowMask = uint.MaxValue >> (WatchOptions.MaxWindow - resource.Watch.Window);
-        var badResults = (_monitors[monitor].Bad << 1 | (countsAsBad ? 1u : 0)) & windowMask;
+        var newestBit = countsAsBad ? 1u : 0u;
+        var badResults = ((_monitors[monitor].Bad << 1) | newestBit) & windowMask;
         _monitors[monitor] = (badResults, concern);
         return countsAsBad && BitOperations.PopCount(badResults) >= resource.Watch.Failures;
     }

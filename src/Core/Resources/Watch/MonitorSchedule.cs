@@ -51,9 +51,12 @@ internal sealed class MonitorSchedule(Resource resource, NodeId self, int resour
         _generation = generation;
         _dueMask = isDefaultMonitorDue ? 1u : 0;
         if (role is null) return;
-        for (var i = isDefaultMonitorDue ? 1 : 0; i <= resource.Watch.Monitors.Count; i++)
+        // A default monitor that is already due needs no timer.
+        var firstMonitor = isDefaultMonitorDue ? 1 : 0;
+        for (var i = firstMonitor; i <= resource.Watch.Monitors.Count; i++)
         {
             var monitor = this[i];
+            // A monitor for the role Started checks a running resource in any role.
             var applies = monitor.Role == role || (monitor.Role == MonitorRole.Started && role != MonitorRole.Stopped);
             if (!applies || monitor.Interval == TimeSpan.Zero) continue;
             if (runsImmediately) effects.After(ImmediateDelay, new MonitorDue(resourceNumber, _generation, i));

@@ -4,7 +4,8 @@ namespace Ocf.Resources;
 
 /// <summary>The base of the timers with which a node monitors one resource.</summary>
 /// <param name="Resource">
-/// The resource's number in this incarnation, which equals its index until the configuration changes.
+/// The resource's number, which stays the same for as long as the daemon runs. It equals the resource's index in the
+/// configuration until the configuration changes.
 /// </param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record WatchAlarm(int Resource) : Alarm;
@@ -20,7 +21,8 @@ public abstract record WatchAlarm(int Resource) : Alarm;
 public sealed record MonitorDue(int Resource, long Generation, int Monitor = 0) : WatchAlarm(Resource);
 
 /// <summary>
-/// Fires when it is time to check whether a resource has sent a heartbeat. It is ignored if the state has changed.
+/// Fires when it is time to check whether a resource has sent a heartbeat. The timer is ignored if the resource's state
+/// has changed since it was set.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NoReportDue(int Resource, long Generation) : WatchAlarm(Resource);

@@ -11,9 +11,14 @@ namespace Ocf.Resources;
 /// (<c>true-conditions</c>) checks each answer against the cluster's actual state.
 /// </summary>
 /// <remarks>
+/// The snapshot comes from one node. <c>Details</c> is that node's own status, and <c>Facts</c> includes what the
+/// members have sent it. The node can speak for the cluster if its view is confirmed as current, and it either has
+/// quorum or has lost no node that might form the real cluster.
+/// <para>
 /// This folder evaluates the conditions that scripts query and wait for. <c>ClusterConditions</c> covers nodes, and
 /// <c>ResourceConditions</c> covers resources. <c>CountBounds</c> and <c>NodeBounds</c> express what an incomplete
 /// snapshot leaves open.
+/// </para>
 /// </remarks>
 internal sealed class ClusterConditions(ClusterSnapshot snapshot)
 {
@@ -81,24 +86,32 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
     /// <summary>
     /// Whether the node is fenced. A node that is fenced from the network keeps running, and does not know it.
     /// </summary>
-    public bool? IsFenced(NodeId node) => GetNodeSummary(node) switch
+    public bool? IsFenced(NodeId node)
     {
-        _ when snapshot.Facts.Fenced.Contains(node) => true,
-        // The node is offline, and the history shows that it was fenced at some time. A snapshot without findings comes
-        // from an earlier release, which has no list of fenced nodes, so the history has to count as a yes. In a later
-        // release, absence from that list means that the node left by itself. The answer is then unknown, because the
-        // node may have left before or after that fencing.
-        { Condition: NodeCondition.Offline } when Details.View is not null && FindLastFencing(node) is not null =>
-            snapshot.Facts.HasFindings ? null : true,
+        var summary = GetNodeSummary(node);
+        if (snapshot.Facts.Fenced.Contains(node)) return true;
+
+        var isOfflineWithPastFencing = summary is { Condition: NodeCondition.Offline }
+            && Details.View is not null && FindLastFencing(node) is not null;
+        if (isOfflineWithPastFencing)
+        {
+            // An earlier release sends neither findings nor a list of fenced nodes, so the history has to count as yes.
+            var isFromEarlierRelease = !snapshot.Facts.HasFindings;
+            if (isFromEarlierRelease) return true;
+            // The node is not listed as fenced, so it left by itself. That may have been before or after the fencing.
+            return null;
+        }
+
         // The node has rejoined, and no device has unfenced it yet.
-        var summary when snapshot.MayLackStorage(summary) => null,
-        _ => snapshot.CanSpeakForCluster ? false : null,
-    };
+        if (snapshot.MayLackStorage(summary)) return null;
+        return snapshot.CanSpeakForCluster ? false : null;
+    }
 
     /// <summary>Whether the node has access to its storage, from which a storage fence device can cut it off.</summary>
     public bool? HasStorage(NodeId node)
     {
         var summary = GetNodeSummary(node);
+        // A snapshot without findings comes from an earlier release, and does not tell.
         if (!snapshot.Facts.HasFindings) return null;
         string[] storageDevices =
         [
@@ -123,7 +136,9 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
     public int? CountLocksOn(NodeId node) =>
         IsQuorate(node) switch { true => ReadGauge(LockManager.LocksGauge, node), false => 0, null => null };
 
-    /// <summary>Returns the number of clients that hold up the node's leave, because it asks or awaits them.</summary>
+    /// <summary>
+    /// Returns the number of clients that hold up the node's leave, because the node is asking or awaiting them.
+    /// </summary>
     public int? CountAwaitedClients(NodeId node)
     {
         if (FindMemberFacts(node) is null) return null;

@@ -32,7 +32,9 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
     public bool? AreRunning(int[] resources)
     {
         var isAnyCertainlyStopped = resources.Any(each => GetActiveNodes([each]).Possible.IsEmpty);
-        if (isAnyCertainlyStopped || GetActiveNodes(resources).Certain.Count > 1) return false;
+        if (isAnyCertainlyStopped) return false;
+        var areCertainlyOnSeveralNodes = GetActiveNodes(resources).Certain.Count > 1;
+        if (areCertainlyOnSeveralNodes) return false;
         var areAllNodesKnown = resources.All(each => GetActiveNodes([each]).Exact is not null);
         return areAllNodesKnown ? true : null;
     }
@@ -70,9 +72,11 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
 
     private bool? IsPromoted(ResourceSummary resource, NodeSummary node)
     {
-        // Only a promotable clone can be promoted. A status of release 0.1.0 names neither agents nor clones, so if the
-        // agent is empty, the resource may be such a clone.
-        if (resource is { InClone: not { IsPromotable: true }, Agent: not "" }) return false;
+        // Only a promotable clone can be promoted. But a status from release 0.1.0 does not say which resources are
+        // clones, so any of its resources may be promotable. Such a status is recognized by its empty agent names.
+        var hasCloneDetails = resource.Agent != "";
+        var isPromotableClone = resource.InClone is { IsPromotable: true };
+        if (hasCloneDetails && !isPromotableClone) return false;
         if (FindInstance(resource, node) is { } instance)
         {
             if (instance.State == ResourceState.Promoted) return MakeUnknownIfDoubtful(isActive: true, node);
@@ -82,6 +86,7 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
 
         // The status lists no instance on the node. If the node has not reported, the resource is still known not to be
         // promoted there if it may have only one primary, and that is elsewhere.
+        // Facts.Targets holds the number of promoted instances that each group of resources should have.
         var maxPromoted = snapshot.Facts.Targets.FirstOrDefault(each => each.Group == resource.Group)?.Promoted ?? 1;
         var isKnownNotPromoted = IsFullyReported(node) || (maxPromoted <= 1 && HasFailedOverFrom(resource, node));
         return isKnownNotPromoted ? false : null;
@@ -91,15 +96,16 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
     private bool? MakeUnknownIfDoubtful(bool? isActive, NodeSummary node) =>
         isActive == true && IsReportDoubtful(node) ? null : isActive;
 
-    /// <summary>
-    /// Whether an instance that is reported as active may not be. An agent does not notice that its node was fenced
-    /// from the storage or the network. And a node without quorum misses what the others do: they may have fenced it,
-    /// or have taken over the resources of a detached node.
-    /// </summary>
+    /// <summary>Whether an instance that is reported as active on the node may in fact be out of service.</summary>
     private bool IsReportDoubtful(NodeSummary node)
     {
+        // An agent does not notice that its node was fenced from the storage, and goes on reporting "active".
         if (NodesThatMayLackStorage.Contains(node.Name)) return true;
+
+        // Without quorum, the answering node cannot know whether others have taken over a detached node's resources.
         if (node.IsDetached) return !snapshot.Details.IsQuorate;
+
+        // If the lost nodes may form the real cluster, they may have fenced this node from the storage or the network.
         var hasFabricFencing = snapshot.Facts.StorageDevices.Count > 0;
         return hasFabricFencing && !snapshot.CanSpeakForCluster;
     }
@@ -110,7 +116,8 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
     /// </summary>
     private bool IsFullyReported(NodeSummary node)
     {
-        if (node.Name == snapshot.Details.Node) return true;
+        var isAnsweringNode = node.Name == snapshot.Details.Node;
+        if (isAnsweringNode) return true;
         if (node.IsMember) return node.HasReported;
         if (node.IsUnclean) return snapshot is { Facts.IsFencingDisabled: true, Details.IsQuorate: true };
         // The node is absent but not unclean. That proves that it is off only if the answering node has a view.
@@ -118,8 +125,9 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
     }
 
     /// <summary>
-    /// Whether the given node is absent, and the resource runs on a member of a view with quorum. A resource that may
-    /// run only once then does not run on the absent node.
+    /// Whether the given node is absent from a view with quorum, and a member has a competing instance of the resource:
+    /// a promoted one for an anonymous clone, and otherwise a running one. If only one such instance is allowed, the
+    /// absent node cannot have it.
     /// </summary>
     private bool HasFailedOverFrom(ResourceSummary resource, NodeSummary node) =>
         snapshot.Details.IsQuorate && !node.IsMember && resource.CompetingInstances.Any();

@@ -28,7 +28,8 @@ internal static class Consequences
         var stopsAllNodes = (after.Members | dryRun.Restarted | dryRun.Fenced).IsEmpty;
         if (!dryRun.KeepsQuorum && !stopsAllNodes) yield return DescribeLostQuorum(cluster);
         if (!dryRun.Fenced.IsEmpty) yield return DescribeFencing(dryRun.Fenced, cluster);
-        // A node that was told to leave, or was newly locked, but is still a member at the end of the dry run.
+        // A node that was told to leave, or that an operator has newly locked, but that is still a member at the end
+        // of the dry run.
         var unableToLeave = (after.Leaving | (after.Locked - dryRun.Before.Locked)) & after.Members;
         if (!unableToLeave.IsEmpty) yield return DescribeUnableToLeave(unableToLeave, cluster);
         foreach (var each in DescribeDetachedDlm(dryRun)) yield return each;
@@ -42,14 +43,14 @@ internal static class Consequences
             yield return new(Consequence.Outage, $"have no primary of {FormatList(demoted)}", IsHarmful: true);
 
         // Without quorum, this site loses all tickets that it leases. With quorum, it may still hand over a ticket
-        // whose resource stops. Both results are formatted lists, which are empty if there is no such ticket.
+        // whose resource stops.
         var heldTickets = GetLeasedTickets(dryRun);
         var ticketsWithOutage = from each in TicketBinding.ListAll(cluster)
             where stopped.Contains(each.Resource.Id) || demoted.Contains(each.Resource.Id)
             select each.Ticket;
-        var lostTickets = dryRun.KeepsQuorum ? "" : FormatList(heldTickets);
+        var lostTicketNames = dryRun.KeepsQuorum ? "" : FormatList(heldTickets);
         var ticketsLackingResource = FormatList(heldTickets.Intersect(ticketsWithOutage));
-        if (lostTickets != "") yield return DescribeLostTickets(lostTickets);
+        if (lostTicketNames != "") yield return DescribeLostTickets(lostTicketNames);
         else if (ticketsLackingResource != "")
             yield return new(
                 Consequence.Site,
@@ -84,6 +85,7 @@ internal static class Consequences
         if (leftRunning != "") yield return new(Consequence.Node, $"leave {leftRunning} running", IsHarmful: false);
         foreach (var each in DescribeDetachedDlm(dryRun)) yield return each;
         if (!dryRun.Fenced.IsEmpty) yield return DescribeFencing(dryRun.Fenced, cluster);
+        // Any node that is still a member at the end of the dry run was unable to leave.
         if (!dryRun.After.Members.IsEmpty) yield return DescribeUnableToLeave(dryRun.After.Members, cluster);
         var lostTickets = FormatList(GetLeasedTickets(dryRun));
         if (lostTickets != "") yield return DescribeLostTickets(lostTickets);
@@ -185,6 +187,7 @@ internal static class Consequences
             Consequences = text is null
                 ? preview.Consequences
                 : [.. preview.Consequences, new Consequence(Consequence.Site, text, IsHarmful: !isGrant)],
+            // Whether the command would change nothing.
             IsSoAlready = isAlreadyInState,
             Objection = isGrant && state == TicketStatus.Elsewhere && holder != site
                 ? $"the site '{holder}' holds it; first run: ocf ticket revoke {ticket}"

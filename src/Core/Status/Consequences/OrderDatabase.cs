@@ -9,6 +9,11 @@ namespace Ocf.Resources;
 /// <see cref="StateChanged"/> if the request is committed, and a <see cref="Previewed"/> if there is nothing to commit.
 /// Once committed, the procedure needs neither the client nor this node.
 /// </summary>
+/// <remarks>
+/// Each database has a record in the replicated state, which holds its current procedure. The node checks the order
+/// against that record and against its planner's snapshot of the cluster. A node without such a snapshot "cannot plan".
+/// <c>Order.Goal</c> describes the procedure to begin, and is null for a cancellation.
+/// </remarks>
 [Wire(7, 15), Since(FeatureLevel.DatabaseProcedures)]
 internal sealed partial record OrderDatabase(DatabaseOrder Order, bool IsDryRun = false) : PreviewRequest
 {
@@ -17,13 +22,13 @@ internal sealed partial record OrderDatabase(DatabaseOrder Order, bool IsDryRun 
     {
         get
         {
-            // An order with Reported set only records that a command has shown the outcome of a restore.
+            // Reported is the id of a restore whose outcome the client has shown. Such an order requests nothing else.
             var isAcknowledgement = Order.Reported != 0;
             if (IsDryRun || Order.IsCheckOnly || isAcknowledgement) return null;
             var printableName = string.Concat(Order.Resource.Where(character => !char.IsControl(character)));
             var detail = Order.Goal switch
             {
-                // A restore names its target. An upgrade or its undo has a Place, and names the version in it.
+                // A restore names its target. An upgrade or its undo names the version to run, which is in Place.
                 { Task: DatabaseTask.Restore, UndoesRestore: false } goal => $" {goal.FormatRestoreTarget()}",
                 { Place: { } place } => $" {place.Version}",
                 _ => "",
@@ -40,10 +45,10 @@ internal sealed partial record OrderDatabase(DatabaseOrder Order, bool IsDryRun 
     {
         if (IsDryRun) return null;
         var (verdict, revision) = CheckOrder(cluster);
-        // Next is the record that begins or cancels the procedure.
-        if (verdict?.Next is not { } next) return null;
+        // Next is the database's new record, which begins or cancels the procedure. Without one nothing changes.
+        if (verdict?.Next is not { } nextRecord) return null;
         var key = DatabaseKeys.GetRecordKey(Order.Resource);
-        var command = new StateCommand([new(key, revision)], [new(StateActionKind.Set, key, next.ToText())]);
+        var command = new StateCommand([new(key, revision)], [new(StateActionKind.Set, key, nextRecord.ToText())]);
         return new ProgramCommand(command, Call, Timeout);
     }
 
@@ -55,6 +60,8 @@ internal sealed partial record OrderDatabase(DatabaseOrder Order, bool IsDryRun 
                 $"there is no database '{Order.Resource}' with the agent {DatabaseSettings.Agent}");
         // Null steps tell the client that this node cannot plan.
         if (CheckOrder(cluster).Verdict is not { } verdict) return Previewed.CreateParts(steps: null);
+
+        // The outcome Done only says that the check has run. The refusal is in Objection.
         if (verdict.Refusal != "")
             return [new Previewed(OperatorOutcome.Done, Why: "", Steps: []) { Objection = verdict.Refusal }];
         return Previewed.CreateParts(steps: [], verdict.Consequences, changesNothing: verdict.Consequences.Count == 0);

@@ -8,6 +8,11 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>A request for a dry run. It changes nothing, and is answered from what all members run now.</summary>
+/// <remarks>
+/// The node collects the members' reports on their resources into a <see cref="Situation"/>, the input of the planner.
+/// A <see cref="DryRun"/> then simulates the command on it. The answer lists the steps, such as stops and starts, and
+/// their consequences, such as outages. A long answer is split into several <see cref="Previewed"/> parts.
+/// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record PreviewRequest : HostedRequest
 {
@@ -62,7 +67,8 @@ public abstract record PreviewRequest : HostedRequest
             where messaging.Table.MembersOf(name).Keys.Any(each => nodes.Contains(each.Node))
             select $"group {name}";
         var held = heldEntries.Concat(joinedGroups);
-        if (nodes.Contains(stack.Context.Self) && gauge.ReadFrom(stack.StatusOf(gauge.Component)) is > 0 and var locks)
+        if (!nodes.Contains(stack.Context.Self)) return held;
+        if (gauge.ReadFrom(stack.StatusOf(gauge.Component)) is > 0 and var locks)
             return held.Prepend(locks == 1 ? "1 lock" : $"{locks} locks");
         return held;
     }
@@ -74,6 +80,7 @@ internal sealed partial record PreviewStop : PreviewRequest
 {
     internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster)
     {
+        // The outcome is unknown unless this node has a view, and the reports of all members.
         if (Manager is not IPlanningManager { View.Current: not null, Overview: { HasAllReports: true } overview })
             return Previewed.CreateParts(steps: null);
         var run = DryRun.SimulateClusterStop(overview.CurrentSituation ?? overview.PartialSituation);
@@ -132,17 +139,18 @@ public sealed partial record PreviewCommand(
     private Previewed[] PreviewSwitchover(Situation situation, NodeId requestedNode)
     {
         var validator = new SwitchoverValidator(situation, Manager.Decisions, Action, Subject);
+        // A switchover that names no node lets the cluster choose one.
         var node = Node == "" && Action == OperatorAction.Switchover ? validator.ChooseCandidate() : requestedNode;
-        var objection = (Manager as IPlanningManager)?.View.Current?.Level < FeatureLevel.Switchovers
-            ? OperatorCommandForwarder.TooNewMessage
-            : validator.WhyRefused(node);
+        var isProtocolTooOld = (Manager as IPlanningManager)?.View.Current?.Level < FeatureLevel.Switchovers;
+        var objection = isProtocolTooOld ? OperatorCommandForwarder.TooNewMessage : validator.WhyRefused(node);
         if (objection is not null)
             return [new Previewed(OperatorOutcome.Done, Why: "", Steps: []) { Objection = objection }];
         var run = validator.Simulate(node);
-        return Previewed.CreateParts(
-            run.Steps, Consequences.DescribeCommand(run, DescribeClientHoldings).Concat(validator.GetDataLoss(node))
-                .Concat(validator.GetSlotLoss(node)),
-            validator.IsAlreadyPrimary(node));
+        var steps = run.Steps;
+        var consequences = Consequences.DescribeCommand(run, DescribeClientHoldings)
+            .Concat(validator.GetDataLoss(node))
+            .Concat(validator.GetSlotLoss(node));
+        return Previewed.CreateParts(steps, consequences, validator.IsAlreadyPrimary(node));
     }
 
     /// <summary>Returns why the command would be refused unless it is forced; null if it would be accepted.</summary>
@@ -159,16 +167,20 @@ public sealed partial record PreviewCommand(
         _ => null,
     };
 
+    /// <summary>
+    /// Whether the command would leave the operators' decisions, such as the stored moves and bans, as they are.
+    /// </summary>
     private bool ChangesNothing(Situation situation, NodeId node, string subject)
     {
         var kind = OperatorActionKind.Of(Action);
         var before = Manager.Decisions;
-        // An action without a Change function does not alter the operators' decisions. Among these actions, only a
-        // leave can be known to change nothing: if the node is not a member.
+        // Change applies an action to the decisions, and is null for the actions that do not alter them. Of those
+        // actions, only a leave can be known to change nothing: if the node is not a member.
         if (kind.Change is null) return Action == OperatorAction.Leave && !situation.Members.Contains(node);
         var after = before.After(before.Epoch, Action, node, subject);
         // Drop the decisions that the configuration makes redundant, so that they do not count as a change.
-        return (after.PruneOrNull(situation.Configuration) ?? after).HasSameDecisionsAs(before, subject);
+        var pruned = after.PruneOrNull(situation.Configuration) ?? after;
+        return pruned.HasSameDecisionsAs(before, subject);
     }
 }
 
@@ -201,7 +213,8 @@ public sealed partial record PreviewAttribute(
     {
         if (AttributeName.Of(Key) is not { } name) return Previewed.CreateRefusal($"'{Key}' is no key of an attribute");
         // The owner in a key is the id of a ticket, or else the name of a node.
-        if (name == AttributeName.Ticket(name.Owner)) return PreviewTicket(name.Owner, cluster);
+        var isTicket = name == AttributeName.Ticket(name.Owner);
+        if (isTicket) return PreviewTicket(name.Owner, cluster);
         if (cluster.FindNode(name.Owner) is null) return Previewed.CreateRefusal("there is no such node");
         var current = Host.Stack.Of<IAttributes>().All;
         var proposed = current with { Changes = [.. current.Changes, new AttributeValue(name, Value)] };
@@ -209,6 +222,7 @@ public sealed partial record PreviewAttribute(
             Manager.Foresee(cluster, proposed, Host.Date, toStop: []), cluster, cluster, ChangesNothing(name));
     }
 
+    /// <summary>Whether the attribute already has the proposed value.</summary>
     private bool ChangesNothing(AttributeName name) => Value == Host.Stack.Of<IAttributes>().All.Changes
         .Where(each => each.Name == name).Select(each => each.Value).LastOrDefault();
 
@@ -216,17 +230,21 @@ public sealed partial record PreviewAttribute(
     {
         var changesNothing = ChangesNothing(AttributeName.Ticket(ticket));
         var isArbitrated = cluster.FindArbitratedTicket(ticket) is not null;
-        // A ticket that is not arbitrated must be named by a constraint. The exception is the revocation of a ticket
+        // A ticket that no arbiter leases must be named by a constraint. The exception is the revocation of a ticket
         // that is still stored, which remains possible after its constraints were removed.
         var revokesStoredTicket = Value is null && !changesNothing;
         var needsConstraint = !isArbitrated && !revokesStoredTicket;
         if (needsConstraint && cluster.Tickets.All(each => each.Ticket != ticket))
             return Previewed.CreateRefusal($"no constraint of the cluster names the ticket '{ticket}'");
+
+        // A null value revokes the ticket. Any value other than "granted" puts it in standby.
         var nextState = Value is null
             ? null
             : new Scheduling.TicketState(ticket, Granted: true, Standby: Value != AttributeName.Granted);
         var parts = PreviewLocally(ticket, nextState, cluster, changesNothing);
         if (!isArbitrated) return parts;
+
+        // For a ticket that an arbiter leases, the consequences also depend on its current holder.
         var ticketStatus = Host.Stack.Components.OfType<ITicketStates>().SelectMany(each => each.Tickets)
             .FirstOrDefault(each => each.Ticket == ticket, new TicketStatus(ticket, State: "", Holder: "", Detail: ""));
         parts[0] = Consequences.AddTicketConsequences(parts[0], ticketStatus, nextState is not null, cluster.Name);
@@ -260,7 +278,8 @@ public sealed partial record PreviewAttribute(
 /// <param name="Outcome">Refused if the request names what does not exist; unknown if the node cannot plan.</param>
 /// <param name="Why">A human-readable explanation if the outcome is not done.</param>
 /// <param name="Consequences">
-/// Set only in the first part of the answer, like the following fields. Some are known without a plan.
+/// What the steps mean for services and clients. Some consequences are known without a plan. This field and the
+/// following ones are set only in the first part of an answer.
 /// </param>
 /// <param name="IsSoAlready">The command would change nothing.</param>
 /// <param name="Objection">Why the command would be refused unless it is forced; empty if it would be accepted.</param>

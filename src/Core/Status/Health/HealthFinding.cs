@@ -13,12 +13,16 @@ internal sealed record HealthFinding(Finding Finding, string Reason = "")
 
     public HealthLevel Level => Finding.Level;
 
-    /// <summary>Whether a node has reported the finding. If so, the status lists it among the warnings.</summary>
+    /// <summary>
+    /// Whether a single node has reported the finding, so that the status lists it among the warnings. False for the
+    /// form <c>OfCluster</c>, which marks a finding that is derived from the reports of all nodes.
+    /// </summary>
     public bool IsReported => Finding.Form != FindingForm.OfCluster;
 
     /// <summary>What the finding is about, such as "web" or "web on alice"; empty if its sentence names that.</summary>
     public string Location { get; init; } = Finding switch
     {
+        // A reported finding needs no location, because its sentence already says what it is about.
         { Form: not FindingForm.OfCluster } => "",
         { Subject: not "", Node: not "" } => $"{Finding.Subject} on {Finding.Node}",
         // At most one of the two is set here.

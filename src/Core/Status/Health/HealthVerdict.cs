@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Judges a cluster's health from a snapshot (paper 4.6). Every status format, the web page, metrics, SNMP and alerts
-/// show this one verdict. In tests, the invariant L8 (<c>no-false-ok</c>) checks it against the actual state.
+/// Judges a cluster's health from a snapshot. Every status format, the web page, metrics, SNMP and alerts show this
+/// one verdict. In tests, the invariant L8 (<c>no-false-ok</c>) checks it against the actual state.
 /// </summary>
 /// <remarks>
 /// This folder judges the health of a cluster. <c>ServiceTargetCalculator</c> says what should run, and
@@ -185,6 +185,7 @@ internal sealed class HealthVerdict
         {
             var resource = verdict.Resource;
             var failures = resource.Instances.Where(each => each.FailCount > 0).ToList();
+            // A wait says what the resource's group is waiting for, and gives the commands that end the wait.
             var wait = _details.Waits.FirstOrDefault(each => each.Subject == resource.Group);
             // A plain "failed" verdict is left out if the loop below lists the failures node by node.
             if (verdict.Problem is { } problem
@@ -219,6 +220,7 @@ internal sealed class HealthVerdict
                 yield return new(CommitsBlocked.About(database.Id), "no synchronous standby streams");
             if (database.Procedure is { IsOpen: true, IsCheckOnly: false } procedure)
                 yield return new(ProcedureOpen.About(database.Id), $"{procedure.Name}: {procedure.Activity}");
+            // Unarchived is the number of WAL files that wait to be archived.
             foreach (var copy in database.Copies.Where(each => each.Facts is { Unarchived: > 0 }))
                 yield return new(
                     ArchiveFailing.About(database.Id) with { Node = copy.Node },
@@ -251,9 +253,9 @@ internal sealed class HealthVerdict
     }
 
     /// <summary>
-    /// Warns of each node whose loss would cause an outage, with the first such outage. Some outages are treated as
-    /// intended, because a permanent warning would hide new ones: those in a single-member cluster, and those of a
-    /// service that constraints restrict to one node. Outages that only follow from another one are left out too.
+    /// Warns of each node whose loss would cause an outage, and names the first such outage. A permanent warning would
+    /// hide new ones, so there is no warning in a single-member cluster, or for a service that constraints restrict to
+    /// one node. An outage that only follows from the outage of a dependency is left out too.
     /// </summary>
     private IEnumerable<HealthFinding> CheckForecast(IReadOnlyList<NodeSurvival> forecast) =>
         from node in _status.Nodes.Count(each => !each.IsRemote) > 1 ? forecast : []

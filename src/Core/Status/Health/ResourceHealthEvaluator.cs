@@ -94,10 +94,10 @@ internal sealed class ResourceHealthEvaluator(StatusTold status, HealthFacts fac
             return CreateFault(resource, StopFailed.Of(resource.Id), "stop failed");
         if (!isRunning && HasInstanceIn(resource, ResourceState.Failed))
             return CreateFault(resource, Down.Of(resource.Id), "failed");
+
         // An instance is a struct, so a null node means that none was found.
-        if (resource.Instances
-            .FirstOrDefault(each => IsChangingOrMigrating(each.State)) is { Node: not null } busyInstance)
-            return EvaluateBusy(resource, target, busyInstance.State);
+        var firstBusy = resource.Instances.FirstOrDefault(each => IsChangingOrMigrating(each.State));
+        if (firstBusy is { Node: not null } busyInstance) return EvaluateBusy(resource, target, busyInstance.State);
         return isRunning
             ? FindRoleFault(resource, target) ?? EvaluateRunning(resource, target)
             : EvaluateNotRunning(resource, target);
@@ -144,8 +144,9 @@ internal sealed class ResourceHealthEvaluator(StatusTold status, HealthFacts fac
     /// </summary>
     private ResourceVerdict? FindRoleFault(ResourceSummary resource, ServiceTarget? target)
     {
-        // Without a target, the limit of one instance applies only to a resource that is known to be in no clone. An
-        // empty agent means a status of release 0.1.0, which names no clones, so a clone would look multiply active.
+        // A resource without a target may run only once, provided that it is known to be in no clone. A status from
+        // release 0.1.0 names neither clones nor agents. So if the agent is empty, the resource may be a clone, and no
+        // limit is applied.
         var hasKnownLimit = target is not null || resource is { InClone: null, Agent: not "" };
         // The competing instances are the promoted ones of an anonymous clone, and otherwise the running ones.
         var limit = Math.Max(1, target?.Promoted ?? 1);
@@ -172,6 +173,7 @@ internal sealed class ResourceHealthEvaluator(StatusTold status, HealthFacts fac
         var state = HasInstanceIn(resource, ResourceState.Promoted) ? "promoted" : "started";
         var problem = FindRunningProblem(resource, target, runningCount);
         if (problem is not null) return CreateFault(resource, problem);
+        // The obstacle says what keeps the resource's group from the requested state; it is empty if nothing does.
         if (resource.Obstacle != "") return CreateFault(resource, Waiting.Of(resource.Id), state);
         return resource.Instances.Any(each => each.FailCount > 0)
             ? CreateFault(resource, Failed.Of(resource.Id), $"{state}, failed earlier")

@@ -5,12 +5,18 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Computes what should run at this site, so that a resource which is meant to be idle is not reported as a fault.
+/// Computes the service targets of this site: how many instances of each group should run and be promoted. The health
+/// report uses them, so that a resource which is meant to be idle is not reported as a fault.
 /// </summary>
+/// <remarks>
+/// A group is meant to be idle if this site lacks a ticket that the group needs. A <c>TicketLack</c> gives the reason.
+/// In ascending order, its values are <c>None</c>, <c>Elsewhere</c> (another site has the ticket) and
+/// <c>NotGranted</c>. If several apply to a group, the highest counts. Call <see cref="FindGroupsLackingTicket"/>
+/// before <see cref="ListTargets"/>.
+/// </remarks>
 internal sealed class ServiceTargetCalculator(ClusterConfiguration cluster)
 {
-    // By group: whether a missing ticket keeps it from starting, and from being promoted. The values ascend: None,
-    // Elsewhere (another site has the ticket), NotGranted. If several apply to a group, the highest one counts.
+    // By group index: why a missing ticket keeps the group from starting, and from being promoted.
     private readonly TicketLack[] _startLackByGroup = new TicketLack[cluster.Groups.Count];
     private readonly TicketLack[] _promotionLackByGroup = new TicketLack[cluster.Groups.Count];
 
@@ -20,7 +26,7 @@ internal sealed class ServiceTargetCalculator(ClusterConfiguration cluster)
     public static IEnumerable<string> ListDisabledIds(ResourceGroup group, OperatorState decisions)
     {
         var members = group.Members.Where(each => !decisions.IsWanted(each)).Select(each => each.Id);
-        // An operator's decision, if there is one, overrides the configuration.
+        // WordOn returns the operator's decision about the group. If there is one, it overrides the configuration.
         var isGroupEnabled = decisions.WordOn(group.Id).IsWanted ?? group.Started;
         return isGroupEnabled ? members : members.Prepend(group.Id).Distinct();
     }
@@ -36,7 +42,8 @@ internal sealed class ServiceTargetCalculator(ClusterConfiguration cluster)
         var hasChanged = false;
         foreach (var constraint in cluster.Tickets)
         {
-            if (heldTickets.Any(ticket => ticket.Id == constraint.Ticket && !ticket.Standby)) continue;
+            var isTicketActive = heldTickets.Any(ticket => ticket.Id == constraint.Ticket && !ticket.Standby);
+            if (isTicketActive) continue;
 
             // A constraint on the promoted role still lets the resource start, unless its loss policy is to stop it.
             var blocksOnlyPromotion = constraint is { Role: Role.Promoted, LossPolicy: not "stop" };
@@ -47,19 +54,41 @@ internal sealed class ServiceTargetCalculator(ClusterConfiguration cluster)
         // Propagate the lack of a ticket along the constraints until nothing changes any more.
         while (hasChanged)
         {
-            hasChanged = false;
-            foreach (var constraint in cluster.Colocations.Where(constraint => constraint.Score >= Score.Infinity))
-                hasChanged |= RaiseTicketLack(
-                    constraint.Dependent, constraint.DependentRole == Role.Promoted,
-                    GetTicketLack(constraint.Primary, constraint.PrimaryRole == Role.Promoted));
-            foreach (var constraint in cluster.Orders)
-                if (constraint is { Kind: OrderKind.Mandatory, FirstAction: "start" or "promote" }
-                    and { ThenAction: "start" or "promote" })
-                    hasChanged |= RaiseTicketLack(
-                        constraint.Then, constraint.ThenAction == "promote",
-                        // Any one of several first resources is enough, so the lowest of their values counts.
-                        constraint.Firsts.Min(first => GetTicketLack(first, constraint.FirstAction == "promote")));
+            hasChanged = PropagateAlongColocations();
+            hasChanged |= PropagateAlongOrders();
         }
+    }
+
+    /// <summary>Passes each ticket lack on to the resources that must run beside the blocked resource.</summary>
+    /// <returns>Whether any recorded value has changed.</returns>
+    private bool PropagateAlongColocations()
+    {
+        var hasChanged = false;
+        foreach (var colocation in cluster.Colocations.Where(each => each.Score >= Score.Infinity))
+        {
+            var lack = GetTicketLack(colocation.Primary, colocation.PrimaryRole == Role.Promoted);
+            hasChanged |= RaiseTicketLack(colocation.Dependent, colocation.DependentRole == Role.Promoted, lack);
+        }
+
+        return hasChanged;
+    }
+
+    /// <summary>Passes each ticket lack on to the resources that must wait for the blocked resource.</summary>
+    /// <returns>Whether any recorded value has changed.</returns>
+    private bool PropagateAlongOrders()
+    {
+        var hasChanged = false;
+        foreach (var order in cluster.Orders)
+        {
+            if (order is not { Kind: OrderKind.Mandatory, FirstAction: "start" or "promote" }) continue;
+            if (order.ThenAction is not ("start" or "promote")) continue;
+
+            // Any one of several first resources is enough, so the lowest of their values counts.
+            var lack = order.Firsts.Min(first => GetTicketLack(first, order.FirstAction == "promote"));
+            hasChanged |= RaiseTicketLack(order.Then, order.ThenAction == "promote", lack);
+        }
+
+        return hasChanged;
     }
 
     /// <summary>
@@ -79,6 +108,7 @@ internal sealed class ServiceTargetCalculator(ClusterConfiguration cluster)
         // Count the nodes that neither the configuration, nor a colocation or a rule forbids.
         var allowedNodes = cluster.AllNodes.Where(node => schedule?.GetBanReasonIfAvailable(group, node)
             is not ({ IsConfigured: true } or { Kind: ReasonKind.Colocation or ReasonKind.Rule }));
+        // Expect one instance for each allowed node: at least one, and at most the clone's maximum.
         var instances = Math.Min(group.CloneOptions?.Max ?? 1, Math.Max(1, allowedNodes.Count));
         var needsPrimary = group is { IsPromotable: true, StaysUnpromoted: false };
         var promoted = needsPrimary ? group.CloneOptions?.PromotedMax ?? 1 : 0;

@@ -7,9 +7,9 @@ namespace Ocf.Resources;
 /// enough. For example, a script may reboot a node as soon as a standby succeeds, so the node must be empty by then.
 /// </summary>
 /// <remarks>
-/// This folder holds the messages that carry the status. <c>StatusTold</c> answers a client's <c>GetStatus</c>, with
-/// <c>StatusDetails</c> for what is neither a node nor a resource, and members send each other a <c>FindingsReport</c>.
-/// <c>CommandEffectCheck</c> reads a status to check the effect of a command.
+/// The constructor selects the resources that the command affects. Each private <c>…Reason</c> property then looks for
+/// one way in which the effect is missing, and describes it, or is null. An "obstacle" is the status's own explanation
+/// of why a resource is not in the requested state. <c>Lock</c> empties a node and makes it leave the cluster.
 /// </remarks>
 internal sealed class CommandEffectCheck
 {
@@ -46,7 +46,7 @@ internal sealed class CommandEffectCheck
 
     /// <summary>
     /// Describes what is not as the command intended, or is null. May be set even if <see cref="HasTakenEffect"/> is
-    /// true.
+    /// true. For a lock the obstacle comes first, because it explains why the node cannot be emptied.
     /// </summary>
     public string? UnmetEffectReason => _action == OperatorAction.Lock
         ? FirstObstacle ?? UnchangedStateReason ?? StillActiveReason
@@ -60,10 +60,7 @@ internal sealed class CommandEffectCheck
         or OperatorAction.Restart or OperatorAction.Ban or OperatorAction.Manage or OperatorAction.Standby
         or OperatorAction.Unstandby or OperatorAction.Lock or OperatorAction.Unmaintenance;
 
-    /// <summary>
-    /// The first obstacle of an affected resource, which is the status's reason why it is not in the requested state;
-    /// null if there is none.
-    /// </summary>
+    /// <summary>The first obstacle of an affected resource; null if there is none.</summary>
     private string? FirstObstacle => Array.Find(_affectedResources, each => each.Obstacle != "")?.Obstacle;
 
     /// <summary>Describes the first resource that ignores the command because it is unmanaged; else null.</summary>
@@ -72,7 +69,8 @@ internal sealed class CommandEffectCheck
         : null;
 
     /// <summary>
-    /// Explains why the previous state persists if it has a second cause that this command does not remove; else null.
+    /// Explains why the state that the command should end still holds for another reason; else null. For example, a
+    /// node stays in standby after <c>Unstandby</c> if it is also locked.
     /// </summary>
     private string? UnchangedStateReason => _action switch
     {
@@ -105,12 +103,13 @@ internal sealed class CommandEffectCheck
         && Array.Exists(_affectedResources, each => !each.IsDisabled && !each.RunsOn.Any());
 
     /// <summary>
-    /// Whether a disabled group may not have stopped. Such a group has an obstacle only while it may still run, for
-    /// example on a lost node.
+    /// Whether the command has disabled a whole group, which may still be running. If all members of a group are
+    /// disabled, the status shows an obstacle only while one of them may still run, for example on a lost node.
     /// </summary>
     private bool IsStopBlocked => _action == OperatorAction.Disable && FirstObstacle is not null
         && _status.Resources.Where(each => each.Group == _affectedResources[0].Group).All(each => each.IsDisabled);
 
+    /// <summary>Whether the command would start or stop the resource, if the resource were not unmanaged.</summary>
     private bool IsSkippedAsUnmanaged(ResourceSummary resource) => _action switch
     {
         OperatorAction.Standby or OperatorAction.Ban =>

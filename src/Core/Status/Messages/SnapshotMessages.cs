@@ -33,7 +33,7 @@ internal sealed partial record GetDatabases : HostedRequest;
 /// <param name="Warnings">
 /// For clients of earlier releases: the findings that the status details lack, as sentences.
 /// </param>
-/// <param name="Targets">What should run of each clone, and of each group that lacks a ticket.</param>
+/// <param name="Targets">How many instances should run, for each clone and each group that lacks a ticket.</param>
 /// <param name="Disabled">
 /// The groups and resources that are disabled directly, and not only because another one is.
 /// </param>
@@ -81,7 +81,10 @@ internal sealed partial record HealthFacts(
         EndOfMaintenance: "",
         Notices: []);
 
-    /// <summary>False for the answer of an earlier release, which has only sentences.</summary>
+    /// <summary>
+    /// Whether the answer has structured findings. An earlier release sends no <c>Members</c> and no <c>Findings</c>,
+    /// but only the sentences in <c>Warnings</c>.
+    /// </summary>
     public bool HasFindings => Members.Count > 0;
 
     internal override bool IsObservation => true;

@@ -55,6 +55,7 @@ public sealed partial record StatusDetails(
     long ChangedAt,
     [Max(255)] string ChangedBy)
 {
+    // The limits of a list in one part.
     // A part has only one long list, and this many items of maximum length fit in one frame.
     private const int MaxItems = 400;
     private const int MaxDevices = 40;

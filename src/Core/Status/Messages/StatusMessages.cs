@@ -14,10 +14,11 @@ namespace Ocf.Resources;
 /// </param>
 /// <param name="Explain">A resource or group whose placement the details are to explain; empty for none.</param>
 /// <param name="Only">
-/// If not empty, asks for a reduced status of the groups, unique clones and bundles that have these ids, or members
-/// with these ids. The resources then have no <c>Obstacle</c>, and the details contain only the node, its version, view
-/// and quorum. Other members are queried only if a selected resource is promoted on this node, or runs here and is not
-/// an anonymous clone. An earlier release ignores this field, and sends the whole status.
+/// The ids of the groups, unique clones and bundles to report; a member's id selects what contains that member. An
+/// empty list asks for the whole status. Otherwise the answer is reduced: resources have no <c>Obstacle</c>, and the
+/// details contain only the node, its version, view and quorum. The node then queries other members only if a selected
+/// resource is promoted on this node, or runs here and is not an anonymous clone. An earlier release ignores this
+/// field, and sends the whole status.
 /// </param>
 [Wire(7, 20), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]

@@ -8,8 +8,9 @@ namespace Ocf.Resources;
 /// not change with the current wording.
 /// </summary>
 /// <remarks>
-/// This folder keeps the status compatible with nodes and plug-ins that report plain sentences.
-/// <c>LegacyFindingConverter</c> does all the conversion, so that other code deals only with a <c>Finding</c>.
+/// All the conversion is done here, so that other code deals only with a <c>Finding</c>. A finding's form says how its
+/// text reads. A warning continues the node's name: "n1 cannot run X". A <c>Clause</c> follows the name and a colon.
+/// A <c>Shared</c> finding is one that several members report alike.
 /// </remarks>
 internal static class LegacyFindingConverter
 {

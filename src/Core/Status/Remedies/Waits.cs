@@ -105,8 +105,10 @@ internal sealed class Waits(
         {
             var obstacle = overview.GetObstacle(group);
             // The cluster-wide wait already covers all resources that a lost node blocks.
-            if (obstacle is { Nodes.IsEmpty: false, Kind: not ObstacleKind.NoZoneQuorum }
-                && _nodesAwaitingFencing.Contains(obstacle.Nodes)) continue;
+            var isBlockedOnlyByLostNodes = obstacle is { Nodes.IsEmpty: false, Kind: not ObstacleKind.NoZoneQuorum }
+                && _nodesAwaitingFencing.Contains(obstacle.Nodes);
+            if (isBlockedOnlyByLostNodes) continue;
+
             // A promotable clone lacks its primary if no member has one, and every detached node that is spared from
             // fencing is known to have stopped the group. Any other detached node may still run the primary.
             var lacksPrimary = group is { CloneOptions.IsPromotable: true, StaysUnpromoted: false }
@@ -136,9 +138,9 @@ internal sealed class Waits(
     private AdvisedWait DescribeFencingWait(IReadOnlyList<FenceLine> fenceHistory)
     {
         var reason = $"recovery needs the fencing of {FormatNames(_nodesAwaitingFencing)}";
-        var failedFencing = _nodesAwaitingFencing.Select(
-            node => fenceHistory.LastOrDefault(line => line.Target == cluster.NameOf(node)))
-            .FirstOrDefault(line => line is { Outcome: not FenceLine.Confirmed });
+        var lastAttempts = _nodesAwaitingFencing.Select(
+            node => fenceHistory.LastOrDefault(line => line.Target == cluster.NameOf(node)));
+        var failedFencing = lastAttempts.FirstOrDefault(line => line is { Outcome: not FenceLine.Confirmed });
         if (failedFencing is null)
             return CreateWait(ClusterSubject, reason, ListFencingRemedies(_nodesAwaitingFencing));
         var repair = AdviseInquiry("to see why, and then repair the device", "ocf fence history");
@@ -167,6 +169,7 @@ internal sealed class Waits(
             ObstacleKind.WaitsForFencing => ListFencingRemedies(obstacle.Nodes),
             ObstacleKind.WaitsForState when situation.IsStale && !AbsentNodes.IsEmpty =>
                 [.. AbsentNodes.Select(AdviseStart), .. AcceptedRecoveryAdvice],
+            // Advise a refresh for each node that gives a reason why its probe has not succeeded.
             ObstacleKind.WaitsForProbe =>
                 from node in obstacle.Nodes.Select(each => each)
                 let reason = situation.Table[node, obstacle.Resource].Reason
@@ -220,6 +223,8 @@ internal sealed class Waits(
                 $"after mounting or moving back the data of {FormatNames(nodesWithoutData)}, or undoing a "
                 + $"change of 'pgdata'",
         };
+
+        // The remedies are, in this order: bring back the missing copies, restore a backup, or force a promotion.
         var nodeRemedies = (forcedPromotion.MissingNodes & cluster.AllNodes)
             .Select(
                 node => nodesWithoutData.Contains(node) ? [restartAdvice] : ListNodeRemedies(group, node, situation));
@@ -237,8 +242,8 @@ internal sealed class Waits(
     }
 
     /// <summary>
-    /// Returns the wait if a procedure keeps the database from having a primary; else null. A forced promotion is not
-    /// advised then, because it would discard data.
+    /// Returns the wait if a procedure (a restore, an upgrade, or the undoing of one) keeps the database from having a
+    /// primary; else null. A forced promotion is not advised then, because it would discard data.
     /// </summary>
     private AdvisedWait? FindProcedureWait(ResourceGroup group, Situation situation, DatabaseCopies copies)
     {
@@ -248,6 +253,8 @@ internal sealed class Waits(
                 group.Id, $"its data is of version {upgraded.Version}, and its parameters are not",
                 [new Advice(AdviceKind.Cancel, copies.Id) { Condition = "to go on with that data" }]);
         if (copies.State.Record.Procedure is not { } procedure || copies.Procedure is not { } summary) return null;
+
+        // An undo can be cancelled only if it has recorded the parameters that it replaces (Successor).
         var canCancel = procedure.Goal.Task == DatabaseTask.Restore
             || (procedure.Goal.Task == DatabaseTask.Undo && copies.State.Record.Former?.Successor is not null);
         var endAdvice = new Advice(canCancel ? AdviceKind.Cancel : AdviceKind.Undo, copies.Id)
@@ -262,7 +269,9 @@ internal sealed class Waits(
         // AppliesTo is true for a copy that runs the version which the procedure aims at.
         var isReadyOnGoalVersion = procedure.Stage == DatabaseStage.Ready
             && !copies.RunningNodes.Where(node => procedure.AppliesTo(copies.GetReportedCopy(node))).IsEmpty;
-        if (!procedure.HoldsElections && !isReadyOnGoalVersion) return null;
+        var preventsPrimary = procedure.HoldsElections || isReadyOnGoalVersion;
+        if (!preventsPrimary) return null;
+
         var needed = procedure.Goal.Task == DatabaseTask.Undo
             ? NodeSet.Of(procedure.Node) & cluster.AllNodes
             : copies.AwaitedNodes;

@@ -4,12 +4,12 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Everything that one member knows about the cluster at one moment. Health and conditions are pure functions of the
-/// snapshot, so a client can compute them, even from the answer of an earlier release.
+/// Everything that one member, the "answering node", knows about the cluster at one moment: its answer to a request
+/// for the status and the health facts. A finding is a problem or notable fact that a node reports.
 /// </summary>
 /// <remarks>
-/// This folder holds the snapshot on which judgements of a cluster are based. <c>HealthVerdict</c>,
-/// <c>ClusterConditions</c> and <c>ResourceConditions</c> read it from their own folders.
+/// <c>HealthVerdict</c>, <c>ClusterConditions</c> and <c>ResourceConditions</c> are pure functions of this snapshot.
+/// So a client can compute them itself, even from the answer of an earlier release.
 /// </remarks>
 internal sealed class ClusterSnapshot(StatusTold status, HealthFacts facts)
 {
@@ -48,14 +48,18 @@ internal sealed class ClusterSnapshot(StatusTold status, HealthFacts facts)
         new(StatusTold.Join([.. parts.OfType<StatusTold>()]), HealthFacts.Join([.. parts.OfType<HealthFacts>()]));
 
     /// <summary>
-    /// Whether the node is fenced from its storage, or has not proved its access since it may have been. A device that
-    /// has yet to answer may have acted already.
+    /// Whether the node is fenced from its storage, or may have been and has not proved its access since. A pending
+    /// fencing counts too, because the fence device may have acted before it answers.
     /// </summary>
     public bool MayLackStorage(NodeSummary node) => Findings.Any(finding => PutsStorageInDoubt(finding, node));
 
-    private bool IsCutOffFrom(View view) =>
-        status.Nodes.Any(each => each.Name == Details.Node && each.IsRemote)
-        && status.Nodes.Any(each => each.Number == view.Coordinator.Index && facts.Silent.Contains(each.Name));
+    /// <summary>Whether the answering node is a remote node, and the view's coordinator has not answered it.</summary>
+    private bool IsCutOffFrom(View view)
+    {
+        var isAnsweringNodeRemote = status.Nodes.Any(each => each.Name == Details.Node && each.IsRemote);
+        return isAnsweringNodeRemote
+            && status.Nodes.Any(each => each.Number == view.Coordinator.Index && facts.Silent.Contains(each.Name));
+    }
 
     private static bool PutsStorageInDoubt(Finding finding, NodeSummary node)
     {

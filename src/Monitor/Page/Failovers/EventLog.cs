@@ -4,7 +4,9 @@ namespace Ocf.Monitor;
 
 /// <summary>An event on the page, with the similar ones that are folded under it.</summary>
 /// <param name="Key">Stays the same while more events are folded in, so that the row stays open in a browser.</param>
-/// <param name="IsRepeat">Whether an earlier row shows the first event of this burst.</param>
+/// <param name="IsRepeat">
+/// Whether this is the second row of a burst, which shows its last event. An older row shows its first event.
+/// </param>
 /// <param name="Folded">The most recent of the folded events, newest first.</param>
 internal sealed record EventRow(FeedEntry Entry, long Key, bool IsRepeat, FeedEntry[] Folded, long FoldedCount);
 
@@ -31,9 +33,10 @@ internal sealed class EventLog(EventRow[] rows)
     public EventLog WithEntry(FeedEntry entry)
     {
         var newRows = rows.ToList();
-        // What came before the loss of a node must not be counted among its consequences.
-        var burstRow = rows.TakeWhile(each => IsNodeLoss(entry) || !IsNodeLoss(each.Entry))
-            .FirstOrDefault(each => IsSameBurst(each.Entry, entry));
+        // Find the newest row of the entry's burst. The search ends at the last loss of a node, because earlier events
+        // must not be folded with the consequences of that loss. Only another loss may be folded with it.
+        var searchedRows = rows.TakeWhile(each => IsNodeLoss(entry) || !IsNodeLoss(each.Entry));
+        var burstRow = searchedRows.FirstOrDefault(each => IsSameBurst(each.Entry, entry));
         var row = new EventRow(entry, entry.Sequence, IsRepeat: burstRow is not null, Folded: [], FoldedCount: 0);
         if (burstRow is { IsRepeat: true })
         {

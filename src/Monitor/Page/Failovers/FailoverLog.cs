@@ -3,14 +3,14 @@ using Ocf.Resources;
 namespace Ocf.Monitor;
 
 /// <summary>
-/// Finds failovers by comparing consecutive snapshots. The feed alone is not enough, because it shows when actions on
-/// other nodes are requested, but not when they end.
+/// Finds failovers by comparing consecutive snapshots of the monitored node's status. The node's feed of changes is not
+/// enough, because it shows when actions on other nodes are requested, but not when they end.
 /// </summary>
 /// <remarks>
 /// A downtime is a period in which one service (a group, clone or single resource) ran nowhere, or had no primary. It
 /// is "open" until the service is back. A failover is a set of downtimes that began together. For each snapshot, the
-/// log compares every service with its last sighting, adds the downtimes that have begun, and then updates the open
-/// ones.
+/// log compares every service with its last sighting (where and when it was last seen running), adds the downtimes that
+/// have begun, and then updates the open ones.
 /// </remarks>
 internal sealed class FailoverLog
 {
@@ -50,6 +50,7 @@ internal sealed class FailoverLog
     /// <summary>Newest first.</summary>
     public IReadOnlyList<Failover> Failovers { get; private set; } = [];
 
+    /// <summary>Updates the failovers from the next snapshot, unless it is unreliable or incomplete.</summary>
     public void Observe(Snapshot snapshot)
     {
         var isUnreliable = !snapshot.IsAnswering || snapshot.MayBeOutdated();
@@ -117,7 +118,8 @@ internal sealed class FailoverLog
             {
                 var service = services.GetValueOrDefault(downtimes[i].Service);
                 if (downtimes[i].IsOpen) downtimes[i] = UpdateOpenDowntime(downtimes[i], service, now);
-                // Reasons are published after the action, and a node that rejoins gets the history later still.
+                // Try again to find a missing cause. The cluster publishes the reason for an action only after the
+                // action, and a node that rejoins learns it later still.
                 if (downtimes[i].Cause == "" && service is not null)
                     downtimes[i] = downtimes[i] with { Cause = evidence.FindCause(downtimes[i], service) };
             }

@@ -44,8 +44,9 @@ internal sealed class HistoryRecorder(IClusterObserver observer, TimeProvider ti
         try
         {
             var snapshot = await observer.GetAsync(cancellation);
-            if (!ReferenceEquals(snapshot.Status, _lastSnapshot.Status)
-                || snapshot.IsAnswering != _lastSnapshot.IsAnswering)
+            var isNewState = !ReferenceEquals(snapshot.Status, _lastSnapshot.Status)
+                || snapshot.IsAnswering != _lastSnapshot.IsAnswering;
+            if (isNewState)
             {
                 _failoverLog.Observe(snapshot);
                 _nodes = _nodes.WithSnapshot(snapshot);
@@ -69,6 +70,7 @@ internal sealed class HistoryRecorder(IClusterObserver observer, TimeProvider ti
             var isRoutine = entry.Change is { Kind: ChangeKind.AttributeChanged or ChangeKind.GroupChanged }
                 or { Kind: ChangeKind.OperationEnded, State: "ok" };
             if (isRoutine) continue;
+            // These two kinds are not listed as events, but still trigger a sample.
             if (entry.Change.Kind is not (ChangeKind.ResourceChanged or ChangeKind.ViewInstalled))
                 _events = _events.WithEntry(entry);
             if (_changeSignal.CurrentCount == 0) _changeSignal.Release();
@@ -84,7 +86,9 @@ internal sealed class HistoryRecorder(IClusterObserver observer, TimeProvider ti
             var (snapshot, _) = await ReadAsync(stop);
             if (IsChanging(snapshot)) lastActivity = time.GetTimestamp();
             await Task.Delay(BusyInterval, time, stop);
-            var timeout = time.GetElapsedTime(lastActivity) < SettlingTime ? TimeSpan.Zero : IdleInterval;
+            // Shortly after activity, sample again at once. Otherwise sleep until a change or the idle interval.
+            var isSettling = time.GetElapsedTime(lastActivity) < SettlingTime;
+            var timeout = isSettling ? TimeSpan.Zero : IdleInterval;
             if (await _changeSignal.WaitAsync(timeout, stop)) lastActivity = time.GetTimestamp();
         }
     }

@@ -21,7 +21,7 @@ internal sealed class Assessment
                select snapshot.Survival.FirstOrDefault(each => each.Node == node.Name)
                    ?? NodeSurvival.Unknown(node.Name, "the node has given no forecast"),
         ];
-        // Findings that differ only in their location are merged into one that lists the locations.
+        // Findings that differ only in their location are merged into one, which lists the first few locations.
         Findings =
         [
             .. from each in verdict.Findings
@@ -35,11 +35,13 @@ internal sealed class Assessment
 
     public ClusterStatus Status => Snapshot.Status;
 
+    /// <summary>The current time: when the snapshot was taken, plus its age.</summary>
     public DateTimeOffset Now => Snapshot.TakenAt + Snapshot.Age;
 
-    /// <summary>The verdicts of the resources, worst first. The findings have the same order.</summary>
+    /// <summary>The verdicts of the resources, worst first.</summary>
     public ResourceVerdict[] Resources { get; }
 
+    /// <summary>The findings of the verdict, worst first.</summary>
     public HealthFinding[] Findings { get; }
 
     /// <summary>The forecast for the failure of each member.</summary>

@@ -21,6 +21,7 @@ internal static class Wording
     public static string ToWords(Enum value) =>
         JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString()).Replace('-', ' ');
 
+    /// <summary>Formats a duration. The unit grows at 2 minutes, at 2 hours and at 2 days.</summary>
     public static string Duration(TimeSpan span) => span.TotalSeconds switch
     {
         < 120 => $"{Math.Max(0, span.TotalSeconds):0.#} s",

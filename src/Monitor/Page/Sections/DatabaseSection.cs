@@ -15,6 +15,7 @@ internal static class DatabaseSection
 
     private static Html RenderRows(DatabaseSummary database) => Html.Each(database.Copies, RenderRow);
 
+    /// <summary>Renders the latest procedure on the database, such as an upgrade, unless it is done.</summary>
     private static Html RenderProcedure(ProcedureSummary? last) =>
         Html.If(last is { IsShown: true }, $"<p>{last?.Name ?? ""}: {last?.Activity ?? ""}</p>");
 

@@ -15,10 +15,8 @@ internal sealed class EventSection(IReadOnlyList<EventRow> rows, DateTimeOffset 
 
     public Html Render()
     {
-        // If no node was lost recently, this is the default value, whose index is 0.
-        var loss = rows.Index().FirstOrDefault(
-            each =>
-                each.Item.Entry.Change.Kind == ChangeKind.NodeLeft && now - each.Item.Entry.Time < RecentLossWindow);
+        // Find the latest recent loss of a node. If there is none, loss.Index is 0, and so MinShown applies.
+        var loss = rows.Index().FirstOrDefault(each => IsRecentLoss(each.Item));
         var shownCount = Math.Max(MinShown, loss.Index + 1);
         Html earlierEvents =
             $"<details><summary>{rows.Count - shownCount} "
@@ -29,9 +27,13 @@ internal sealed class EventSection(IReadOnlyList<EventRow> rows, DateTimeOffset 
             """);
     }
 
+    private bool IsRecentLoss(EventRow row) =>
+        row.Entry.Change.Kind == ChangeKind.NodeLeft && now - row.Entry.Time < RecentLossWindow;
+
     private Html RenderList(IEnumerable<EventRow> listedRows) =>
         $"""<ul class="log">{Html.Each(listedRows, row => RenderItem(row.Key, row.Entry, RenderFolded(row)))}</ul>""";
 
+    /// <summary>Renders the similar earlier events that were folded into this row, as a collapsed list.</summary>
     private Html RenderFolded(EventRow row) => Html.If(row.FoldedCount > 0, $"""
         <details class="quiet"><summary>and {Wording.Count(row.FoldedCount, "similar event")} before it</summary>
         <ul>{Html.Each(row.Folded, each => RenderItem(each.Sequence, each, Html.Empty))}</ul>

@@ -16,6 +16,7 @@ internal sealed class NodeSection(Assessment cluster)
 
     public Html Render()
     {
+        // Sort by health level. Within one level, a node whose failure would cause an outage comes first.
         var nodes =
             cluster.Status.Nodes.OrderByDescending(node => (cluster.LevelOf(node), SurvivesLossOf(node) == false));
         return $"""
@@ -39,9 +40,10 @@ internal sealed class NodeSection(Assessment cluster)
         var survives = SurvivesLossOf(node);
         var state = ToWords(node.Condition) + (cluster.DescribeDegradation(node) is null ? "" : ", degraded");
         var role = name == cluster.Status.Coordinator ? "coordinator" : node.IsRemote ? "remote" : "";
+        var hasUnknownResources = node.IsUnclean || node.IsMember != node.HasReported;
         var resourcesText = _resourcesByNode[name].Count() switch
         {
-            0 when node.IsUnclean || node.IsMember != node.HasReported => "resources unknown",
+            0 when hasUnknownResources => "resources unknown",
             0 => "no resources",
             var count => IsDense ? Count(count, "resource") : ListFirst(_resourcesByNode[name], limit: 6),
         };

@@ -40,8 +40,8 @@ internal sealed class OverviewSection(Assessment cluster)
         """;
 
     /// <summary>
-    /// Renders the further advice of a reported finding. Other findings get none, because they are merged across
-    /// subjects and already show the commands for what they wait on.
+    /// Renders the further advice of a finding that a node has reported. A finding that is derived from the whole
+    /// cluster's status gets none: it may cover several subjects, and already shows its commands as remedies.
     /// </summary>
     private static Html RenderAdvice(HealthFinding finding) => Html.If(
         finding is { IsReported: true, Finding.FurtherRemedy: not "" },

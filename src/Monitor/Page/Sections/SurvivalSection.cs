@@ -6,10 +6,12 @@ namespace Ocf.Monitor;
 /// <summary>Renders the forecast for the failure of each node. Nodes with the same outcome share an entry.</summary>
 internal static class SurvivalSection
 {
+    // How many risks are shown before the rest are collapsed, and how many names one entry lists.
     private const int ShownEntries = 3, MaxNames = 12;
 
     public static Html Render(IReadOnlyList<NodeSurvival> nodes)
     {
+        // A risk is an outage with the nodes whose failure would cause it. Nodes that affect most services come first.
         var outages = nodes.OrderByDescending(node => node.Services)
             .SelectMany(node => node.Outages, (node, outage) => (node.Node, Outage: outage))
             .GroupBy(
@@ -19,6 +21,7 @@ internal static class SurvivalSection
             .GroupBy(node => node.WhyUnknown, node => node.Node);
         string[] survivableNodes =
             [.. nodes.Where(node => node.Verdict == SurvivalVerdict.Survives).Select(node => node.Node)];
+        // Name the nodes whose failure is harmless only if there are at most three of them.
         var survivableText = "any one node";
         if (survivableNodes.Length != nodes.Count)
             survivableText = survivableNodes.Length > 3 ? "any other node" : DescribeAnyOf(survivableNodes);

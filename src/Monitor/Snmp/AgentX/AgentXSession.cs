@@ -90,6 +90,7 @@ internal sealed class AgentXSession : IAsyncDisposable
 
     private async Task<Pdu> RequestAsync(PduType type, PduWriter payload, CancellationToken cancellation)
     {
+        // Packet ids count from 1 to int.MaxValue, and then wrap around.
         var request = new Request((_pendingRequest.Packet % int.MaxValue) + 1);
         _pendingRequest = request;
         await SendAsync(payload.ToPdu(type, _sessionId, transaction: 0, request.Packet), cancellation);

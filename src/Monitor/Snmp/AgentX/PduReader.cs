@@ -2,7 +2,10 @@ using System.Buffers.Binary;
 
 namespace Ocf.Monitor;
 
-/// <summary>Decodes fields (RFC 2741, 5). Invalid ones throw <see cref="InvalidDataException"/>.</summary>
+/// <summary>
+/// Reads the fields of one AgentX message (PDU) in order, as an SNMP subagent receives it (RFC 2741, 5). An invalid
+/// field throws <see cref="InvalidDataException"/>.
+/// </summary>
 internal sealed class PduReader(byte[] bytes, bool isBigEndian)
 {
     private const int MaxSubIdentifiers = 128;
@@ -11,13 +14,13 @@ internal sealed class PduReader(byte[] bytes, bool isBigEndian)
 
     public bool IsAtEnd => _position == bytes.Length;
 
-    public ushort ReadUInt16() =>
-        isBigEndian ? BinaryPrimitives.ReadUInt16BigEndian(ReadBytes(2)) : BinaryPrimitives.ReadUInt16LittleEndian(
-            ReadBytes(2));
+    public ushort ReadUInt16() => isBigEndian
+        ? BinaryPrimitives.ReadUInt16BigEndian(ReadBytes(2))
+        : BinaryPrimitives.ReadUInt16LittleEndian(ReadBytes(2));
 
-    public uint ReadUInt32() =>
-        isBigEndian ? BinaryPrimitives.ReadUInt32BigEndian(ReadBytes(4)) : BinaryPrimitives.ReadUInt32LittleEndian(
-            ReadBytes(4));
+    public uint ReadUInt32() => isBigEndian
+        ? BinaryPrimitives.ReadUInt32BigEndian(ReadBytes(4))
+        : BinaryPrimitives.ReadUInt32LittleEndian(ReadBytes(4));
 
     /// <summary>Reads an object identifier and its "include" flag (RFC 2741, 5.1).</summary>
     public (uint[] Name, bool IsInclusive) ReadOid()

@@ -3,7 +3,10 @@ using System.Buffers.Binary;
 
 namespace Ocf.Monitor;
 
-/// <summary>Encodes a payload (RFC 2741, 5) in network byte order.</summary>
+/// <summary>
+/// Encodes a PDU (a message) of AgentX, the protocol between an SNMP subagent and its master agent. Fields are written
+/// in network byte order (RFC 2741, section 5).
+/// </summary>
 internal sealed class PduWriter
 {
     private readonly ArrayBufferWriter<byte> _bytes = new();
@@ -30,6 +33,7 @@ internal sealed class PduWriter
         // A leading 1.3.6.1.x is abbreviated to the single prefix byte x (RFC 2741, 5.1).
         var prefix = name is [1, 3, 6, 1, > 0 and <= byte.MaxValue, _, ..] ? name[4] : 0;
         var rest = prefix == 0 ? name : name[5..];
+        // The header: the number of parts, the prefix, the "include" flag, and a reserved byte.
         WriteBytes((byte)rest.Length, (byte)prefix, 0, 0);
         foreach (var part in rest) WriteUInt32(part);
         return this;
@@ -44,6 +48,7 @@ internal sealed class PduWriter
     public PduWriter WriteVarBind(VarBind variable)
     {
         var value = variable.Value;
+        // The type is followed by two reserved bytes.
         WriteUInt16((ushort)value.Type).WriteUInt16(0).WriteOid(variable.Name);
         return value.Type switch
         {

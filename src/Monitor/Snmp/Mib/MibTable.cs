@@ -16,7 +16,10 @@ internal sealed record MibTable(
     public static readonly Comparer<uint[]> OidComparer =
         Comparer<uint[]>.Create((a, b) => a.AsSpan().SequenceCompareTo(b));
 
-    /// <summary>The OID that precedes the column number. A table adds the sub-identifier 1 for its entry.</summary>
+    /// <summary>
+    /// The OID that precedes the column number: the root, 1 for <c>ocfObjects</c>, and the number. A table with keys
+    /// adds another 1 for its entry.
+    /// </summary>
     private readonly uint[] _entryOid = Keys.Length == 0 ? [.. Root, 1, Number] : [.. Root, 1, Number, 1];
 
     public static TableBuilder<TRow> CreateBuilder<TRow>(

@@ -83,6 +83,7 @@ internal static class ResourceTables
         .CreateBuilder(
             number: 10,
             "ResourceGroup",
+            // A resource outside any group has its own id as its group.
             status.Resources.Where(each => each.Group != each.Id).GroupBy(each => each.Group),
             "The resource groups.")
         .Key("Name", row => row.Key, "The id of the group.")
@@ -110,7 +111,8 @@ internal static class ResourceTables
 
     private static MibTable BuildFenceTable(ClusterStatus status)
     {
-        // A row is indexed by its second and its target, so attempts that share both are numbered.
+        // A row is indexed by its time in whole seconds (At is in milliseconds) and its target. Several attempts may
+        // share both, so Index() numbers them, and that ordinal is the third part of the index.
         var rows = status.Details.Fencing.Reverse().GroupBy(line => (line.At / 1000, line.Target))
             .SelectMany(attempts => attempts.Index());
         return MibTable.CreateBuilder(

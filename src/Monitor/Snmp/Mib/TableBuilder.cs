@@ -3,10 +3,14 @@ using System.Text.Json;
 namespace Ocf.Monitor;
 
 /// <summary>
-/// Builds a MIB table from one declaration per object, which serves both the subagent and the generated OCF-MIB file.
-/// Columns and enumeration values are numbered in order, so new ones must go last. A null value means unknown, and is
-/// not served.
+/// Builds a table of the SNMP MIB, with one method call for each column. The same calls define both the values that the
+/// SNMP subagent serves and the text of the generated OCF-MIB file. Columns and enumeration values are numbered in
+/// order, so new ones must go last. A null value means unknown, and is not served.
 /// </summary>
+/// <remarks>
+/// SNMP addresses a row by its index, a sequence of numbers. <see cref="Key"/> and <see cref="Index"/> each append a
+/// part to that index. A table without such parts is a group of scalars, and has a single row.
+/// </remarks>
 internal sealed class TableBuilder<TRow>(uint number, string table, IEnumerable<TRow> rows, string summary)
 {
     private readonly List<(MibObject Definition, Func<TRow, uint[]> Read)> _keys = [];
@@ -16,7 +20,8 @@ internal sealed class TableBuilder<TRow>(uint number, string table, IEnumerable<
     private TRow[] _sortedRows = [];
 
     /// <summary>
-    /// Adds a name to the index, and also a column with the full name, because the index may shorten it.
+    /// Adds a text as a part of the row index. The index may shorten the text, so a column with the full text is added
+    /// too.
     /// </summary>
     public TableBuilder<TRow> Key(string name, Func<TRow, string> read, string description)
     {
@@ -24,7 +29,7 @@ internal sealed class TableBuilder<TRow>(uint number, string table, IEnumerable<
         return Text(name, read, description);
     }
 
-    /// <summary>Adds a number to the index.</summary>
+    /// <summary>Adds a number as a part of the row index.</summary>
     public TableBuilder<TRow> Index(string name, Func<TRow, long> read, string description)
     {
         _keys.Add((new(name, "Unsigned32 (0..4294967295)", description), row => [uint.CreateTruncating(read(row))]));
@@ -92,7 +97,7 @@ internal sealed class TableBuilder<TRow>(uint number, string table, IEnumerable<
 
     private TableBuilder<TRow> AddColumn(MibObject definition, Func<TRow, SnmpValue?> read, bool isMeasurement = false)
     {
-        _columns.Add(new(definition, isMeasurement, row => read(_sortedRows[row])));
+        _columns.Add(new(definition, isMeasurement, rowIndex => read(_sortedRows[rowIndex])));
         return this;
     }
 }

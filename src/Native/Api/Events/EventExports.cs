@@ -3,7 +3,10 @@ using Ocf.Client;
 
 namespace Ocf.Native;
 
-/// <summary>The functions of <c>ocf/event.h</c> and <c>ocf/oc_event.h</c>.</summary>
+/// <summary>
+/// Exports the C functions for publishing and receiving events: Ocf's own (<c>ocf_event_*</c>, in <c>ocf/event.h</c>),
+/// and those of the Open Cluster Framework's draft standard, the "draft API" (<c>oc_ev_*</c>, <c>ocf/oc_event.h</c>).
+/// </summary>
 internal static unsafe class EventExports
 {
     /// <summary>The timeout for <c>oc_ev_subscribe</c>, which has no timeout parameter in the OCF draft.</summary>
@@ -69,6 +72,7 @@ internal static unsafe class EventExports
     public static nint GetEvent(int eventDescriptor, int timeout)
     {
         nint next = 0;
+        // Any negative timeout is treated as -1. After an error, the result stays a null pointer.
         RunDraftApi(() => next = Handles.Get<EventSubscription>(eventDescriptor).GetNextEvent(Math.Max(timeout, -1)));
         return next;
     }

@@ -5,7 +5,8 @@ using static Ocf.Native.ServiceArguments;
 namespace Ocf.Native;
 
 /// <summary>
-/// The layout of <c>oc_ev_event_t</c>. The <c>Short</c> fields are the 64-bit fields of the same name, cut to 32 bits.
+/// The layout of <c>oc_ev_event_t</c>, in which a C client receives an event. <c>ShortId</c>, <c>ShortReference</c> and
+/// <c>ShortNumber</c> are <c>Id</c>, <c>Reference</c> and <c>Number</c> cut to 32 bits.
 /// </summary>
 internal readonly record struct CEvent(
     int Size, int Offset, int ShortId, int ShortReference, int ShortNumber, nint Topic, ulong Id, ulong Reference,
@@ -40,7 +41,7 @@ internal readonly record struct CEvent(
     }
 }
 
-/// <summary><c>struct ocf_event_properties</c></summary>
+/// <summary>The layout of <c>struct ocf_event_properties</c>, which a C client passes to publish an event.</summary>
 internal readonly record struct CEventProperties(
     nuint Size, nint Subject, nint Publisher, ulong Reference, int Priority, int RetentionSeconds)
 {
@@ -54,7 +55,10 @@ internal readonly record struct CEventProperties(
     };
 }
 
-/// <summary><c>struct ocf_event_filter</c></summary>
+/// <summary>
+/// The layout of <c>struct ocf_event_filter</c>, which a C client passes to subscribe. <c>First</c> is the number of
+/// the first event to deliver; zero means the next event that is published.
+/// </summary>
 internal readonly record struct CEventFilter(nuint Size, nint Subjects, nint Cursor, ulong First)
 {
     public unsafe Subscription ToSubscription() => new()

@@ -15,6 +15,7 @@ internal sealed class EventSubscription(
     /// <summary>The events that the client has received but not yet marked as done, by their address.</summary>
     private static readonly ConcurrentDictionary<nint, (Arena Memory, TaskCompletionSource Done)> Outstanding = [];
 
+    // Holds the one pending event. Dispatching the mailbox runs PrepareEvent, which sets _currentEvent.
     private readonly Mailbox _pending = new();
     private readonly Lock _deliveryLock = new();
 
@@ -52,6 +53,10 @@ internal sealed class EventSubscription(
         if (callback is not null) EventLoop.Add(Id);
     }
 
+    /// <summary>
+    /// The background task. It posts one event, waits until the client has marked the event as done, and acknowledges
+    /// the event to the source.
+    /// </summary>
     protected override async Task HoldAsync()
     {
         await foreach (var next in Source.ReadAsync(Stopped))
@@ -60,8 +65,11 @@ internal sealed class EventSubscription(
             _pending.Post(() => PrepareEvent(next, done));
             ScheduleCallback();
             await done.Task.WaitAsync(Stopped).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            // The wait also ends when the subscription is stopped. The unfinished event is then not acknowledged.
             if (!done.Task.IsCompleted) return;
-            // Advance the cursor past a completed event, even if the client unsubscribes right afterwards.
+
+            // Acknowledge a completed event even if the client unsubscribes right afterwards, so that the event is not
+            // delivered again. Stopping therefore does not cancel the acknowledgement, but only limits its time.
             using var acknowledgeTimeout = new CancellationTokenSource();
             using var closing = Stopped.Register(() => acknowledgeTimeout.CancelAfter(Session.CloseTimeout));
             await Source.AcknowledgeAsync(next, acknowledgeTimeout.Token);

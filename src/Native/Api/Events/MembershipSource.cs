@@ -12,6 +12,10 @@ internal sealed class MembershipSource(Session session) : IEventSource
 
     public MembershipTopic Topic { get; } = new(session);
 
+    /// <summary>
+    /// Implements the C function that sets how detailed a subscription's membership events are. The C API calls
+    /// <paramref name="detail"/> "etype". <paramref name="token"/> is the subscription's handle, not a timeout.
+    /// </summary>
     [UnmanagedCallersOnly(EntryPoint = "oc_member_request_events")]
     public static int Request(MembershipDetail detail, int token) => DraftMembershipExports.CallNode(() =>
     {

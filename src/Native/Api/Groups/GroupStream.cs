@@ -33,9 +33,9 @@ internal sealed class GroupStream(Session session, string name, GroupJoinOptions
     public void OnConnected(Func<byte[], GroupSend, CancellationToken, Task> send) => _send = send;
 
     public unsafe void OnMembers(GroupPeer[] members, GroupPeer[] joined, GroupPeer[] left) =>
-        Post((members.Length + joined.Length + left.Length) * Unsafe.SizeOf<GroupPeer>(), () =>
+        Post(bytes: (members.Length + joined.Length + left.Length) * Unsafe.SizeOf<GroupPeer>(), () =>
         {
-            if (options.OnMembers == 0) return;
+            if (options.OnMembers == 0) return; // The client has set no such callback.
             using var arena = new Arena();
             var change = arena.Copy([ToSortedArray(members), ToSortedArray(joined), ToSortedArray(left)]);
             var callback = (delegate* unmanaged<int, void*, nint, void>)options.OnMembers;

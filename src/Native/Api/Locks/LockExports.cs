@@ -6,6 +6,10 @@ using Ocf.Locks;
 namespace Ocf.Native;
 
 /// <summary>The functions of <c>ocf/lock.h</c>.</summary>
+/// <remarks>
+/// C callers refer to sessions, lockspaces and locks by integer handles. <c>Posix.Call</c> and <c>Posix.Run</c> turn an
+/// exception into a C error result.
+/// </remarks>
 internal static unsafe class LockExports
 {
     [UnmanagedCallersOnly(EntryPoint = "ocf_lock_open")]
@@ -46,6 +50,7 @@ internal static unsafe class LockExports
         var value = grant.Value.Content.Bytes.Span;
         *info = new()
         {
+            // The caller has set Size to the size of its struct. Check that size, and keep it.
             Size = ServiceArguments.ReadSizedStruct(info).Size,
             Token = grant.Token,
             ParseMode = grant.Mode,

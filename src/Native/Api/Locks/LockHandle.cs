@@ -26,6 +26,7 @@ internal sealed unsafe class LockHandle
 
     private object Gate => _space.Client.Gate;
 
+    /// <summary>Requests the lock, and returns the handle's id. Blocks unless <paramref name="isAsync"/>.</summary>
     public int Acquire(LockMode mode, TimeSpan timeout, bool isAsync)
     {
         var waiter = CreateWaiter(isAsync);
@@ -75,6 +76,7 @@ internal sealed unsafe class LockHandle
         }
     }
 
+    /// <summary>Queues the callback 'lost'. It is skipped if the lock is not granted at dispatch.</summary>
     public void OnLost(ErrnoException failure) => PostCallback(_callbacks.Lost, (int)failure.Errno, () =>
     {
         if (_lock.Grant is null) return false;
@@ -82,12 +84,15 @@ internal sealed unsafe class LockHandle
         return true;
     });
 
+    /// <summary>Queues the callback 'blocking', which reports that another request waits for this lock.</summary>
     private void OnBlocking(LockMode requestedMode) =>
         PostCallback(_callbacks.Blocking, (int)requestedMode, () => _lock.Blocks(requestedMode));
 
     /// <summary>Reports an operation's result to the blocked caller, or else by the callback 'completed'.</summary>
     private void OnCompleted(TaskCompletionSource<ErrnoException?>? waiter, ErrnoException? fault)
     {
+        // The lock is ending if its release has begun or its request has failed. The handle is then removed, but only
+        // when the result is delivered.
         var hasEnded = _lock.IsEnding;
         if (waiter?.TrySetResult(fault) == true)
         {
@@ -125,8 +130,8 @@ internal sealed unsafe class LockHandle
     }
 
     /// <summary>
-    /// Waits for an operation, and throws if it failed. Returns false if it timed out and the node did not even answer
-    /// its withdrawal.
+    /// Waits for an operation, and throws if it failed. An operation that times out is withdrawn, and the node's answer
+    /// to that is awaited a little longer. Returns false if that answer does not arrive either.
     /// </summary>
     private bool WaitForResult(
         TaskCompletionSource<ErrnoException?> waiter, TimeSpan timeout, Action? onUnanswered = null)

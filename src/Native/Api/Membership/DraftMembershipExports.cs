@@ -3,16 +3,25 @@ using Ocf.Client;
 
 namespace Ocf.Native;
 
-/// <summary>The functions of <c>ocf/oc_membership.h</c>.</summary>
+/// <summary>The C functions of <c>ocf/oc_membership.h</c>, the membership API of the OCF draft standard.</summary>
+/// <remarks>
+/// Most functions read one field of a membership event, which the caller passes as <c>data</c> and <c>size</c>. The
+/// event is a <see cref="MembershipBody"/>, followed by the ids of the nodes that have joined, have gone, and have
+/// stayed ("constant"). <c>Posix.Call</c> and <c>Posix.Run</c> turn an exception into <c>errno</c> and the result -1.
+/// </remarks>
 internal static unsafe class DraftMembershipExports
 {
     [UnmanagedCallersOnly(EntryPoint = "oc_cmp_node_id")]
     public static int CompareNodes(DraftId* left, DraftId* right) => AsBytes(left).SequenceCompareTo(AsBytes(right));
 
     /// <summary>
-    /// Orders two views by their numbers: -1, 0 or 1. Returns 2 for different views with the same number. On x86-64 the
-    /// two structs fill exactly the six stack words that a forwarding stub passes on.
+    /// Orders two views by their numbers (<c>Instance</c>): -1, 0 or 1. Returns 2 for different views with the same
+    /// number.
     /// </summary>
+    /// <remarks>
+    /// The structs are passed by value. That works through the stub that forwards calls to this library, because the
+    /// stub passes on six stack words, which on x86-64 is exactly the size of the two structs.
+    /// </remarks>
     [UnmanagedCallersOnly(EntryPoint = "oc_cmp_uniqueid")]
     public static int CompareViews(DraftViewId left, DraftViewId right)
     {
@@ -29,6 +38,7 @@ internal static unsafe class DraftMembershipExports
         *localId = DraftId.Create(MembershipExports.ReadCurrentView(session, Session.ConnectTimeout).Local);
     });
 
+    /// <summary>Returns whether the event lists the full membership or only the changes.</summary>
     [UnmanagedCallersOnly(EntryPoint = "oc_member_etype")]
     public static int Detail(void* data, nuint size)
     {

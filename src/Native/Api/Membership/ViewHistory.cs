@@ -14,6 +14,7 @@ internal sealed class ViewHistory
     // The members of the last view that had quorum, which the drafts call the primary partition.
     private ViewNode[] _lastQuorateMembers = [];
 
+    /// <summary>Records the next view, and returns how it differs from the previous one.</summary>
     public ViewDelta Add(NodeView view)
     {
         var stayed = view.Members.IntersectBy(_previous.Members.Select(GetIdentity), GetIdentity)

@@ -5,10 +5,17 @@ using static Ocf.Native.ServiceArguments;
 
 namespace Ocf.Native;
 
-/// <summary><c>struct ocf_barrier_options</c></summary>
+/// <summary>Mirrors the C API's <c>struct ocf_barrier_options</c>. A party is a participant of the barrier.</summary>
+/// <param name="Size">The size of the caller's struct in bytes.</param>
+/// <param name="Nodes">A pointer to a NULL-terminated array of node names. The barrier awaits a party on each.</param>
+/// <param name="Parties">The number of parties to wait for; zero if it is not set.</param>
+/// <param name="OnLoss">What happens if a party is lost.</param>
+/// <param name="LateAfter">The wait in milliseconds after which the missing parties are late; zero for never.</param>
+/// <param name="OnLate">What happens after that wait: <c>Break</c> or <c>Fence</c>.</param>
 internal readonly record struct CBarrierOptions(
     nuint Size, nint Nodes, int Parties, PartyLoss OnLoss, int LateAfter, int OnLate)
 {
+    // The values of OCF_BARRIER_LATE_*.
     private const int Break = 0, Fence = 1;
 
     public unsafe BarrierOptions ToBarrierOptions()
@@ -29,7 +36,10 @@ internal readonly record struct CBarrierOptions(
     }
 }
 
-/// <summary><c>struct ocf_barrier_pass</c></summary>
+/// <summary>
+/// Mirrors the C API's <c>struct ocf_barrier_pass</c>, the result of passing a barrier. <c>Parties</c> points to an
+/// array of the participants.
+/// </summary>
 internal readonly record struct CBarrierPass(ulong Generation, nint Parties, nint PartyCount)
 {
     public static unsafe CBarrierPass Create(BarrierPass pass, Arena arena)

@@ -47,9 +47,12 @@ internal static unsafe class ElectionExports
 [StructLayout(LayoutKind.Sequential)]
 internal unsafe struct CElectionOptions
 {
+    // The size of the struct as the C caller compiled it.
     private readonly nuint _size;
     public delegate* unmanaged<int, ulong, nint, void> Elected;
     public delegate* unmanaged<int, Errno, nint, void> Lost;
     public byte* Text;
+
+    /// <summary>The duration of the lease in milliseconds; zero for none.</summary>
     public long Lease;
 }

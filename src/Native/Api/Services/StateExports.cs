@@ -43,6 +43,7 @@ internal static unsafe class StateExports
     [UnmanagedCallersOnly(EntryPoint = "ocf_state_delete")]
     public static int Delete(int session, byte* key, int timeout) =>
         Posix.Run(
+            // A write without a value deletes the entry.
             () => ApplyWrite(session, new(Arguments.ReadText(key), null), expected: null, revision: null, timeout));
 
     [UnmanagedCallersOnly(EntryPoint = "ocf_state_watch")]

@@ -12,6 +12,8 @@ internal sealed class VoteHandle(Session session, VotingGroup group, CVoteOption
     : SessionHandle(session)
 {
     private readonly Lock _proposalLock = new();
+
+    // Whether a proposal is in progress: from Propose until the client dispatches the callback with its result.
     private bool _hasProposal;
 
     public void Propose(Proposal proposal, Action<Errno, VoteDecided?> onDone)
@@ -35,6 +37,7 @@ internal sealed class VoteHandle(Session session, VotingGroup group, CVoteOption
 
     protected override void OnOpened() => Session.Mailbox.Post(WhileOpen(() => Deliver(group.Joined)));
 
+    /// <summary>Forwards the group's events to the client until the handle ends, and then leaves the group.</summary>
     protected override async Task HoldAsync()
     {
         await using var membership = group;
@@ -53,8 +56,9 @@ internal sealed class VoteHandle(Session session, VotingGroup group, CVoteOption
     protected override unsafe void OnLost(Exception fault) => PostLoss(fault, callbacks.Lost, context);
 
     /// <summary>
-    /// Waits for the decision on a proposal, and reports it or its refusal. Any other failure, and an expulsion, ends
-    /// the handle.
+    /// Waits for the decision on a proposal, and passes it to <paramref name="onDone"/>. If the node refuses the
+    /// proposal, the callback gets an error number instead. If the client was expelled from the group, or anything else
+    /// fails, the whole handle is lost.
     /// </summary>
     private async Task AwaitDecisionAsync(Task<VoteDecided> proposed, Action<Errno, VoteDecided?> onDone)
     {

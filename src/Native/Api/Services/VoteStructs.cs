@@ -4,7 +4,10 @@ using static Ocf.Native.ServiceArguments;
 
 namespace Ocf.Native;
 
-/// <summary><c>struct ocf_vote_options</c></summary>
+/// <summary>
+/// The C layout of <c>struct ocf_vote_options</c>: the callbacks, text and weight of a client that joins a voting
+/// group.
+/// </summary>
 [StructLayout(LayoutKind.Sequential)]
 internal unsafe struct CVoteOptions
 {
@@ -17,10 +20,14 @@ internal unsafe struct CVoteOptions
     public long Weight;
 }
 
-/// <summary><c>struct ocf_vote_proposal</c></summary>
+/// <summary>
+/// The C layout of <c>struct ocf_vote_proposal</c>: what a client asks the group to vote on. <c>Text</c> and
+/// <c>State</c> point to C strings, and <c>PhaseTimeout</c> is in milliseconds.
+/// </summary>
 internal readonly record struct CProposal(
     nuint Size, nint Text, nint State, ulong Expel, int PhaseTimeout, int Needed, int Quorum, uint Flags)
 {
+    // The bits of Flags.
     private const uint Majority = 1, DefaultApprove = 2, NoVote = 4;
 
     public unsafe Proposal ToProposal()
@@ -38,16 +45,17 @@ internal readonly record struct CProposal(
     private bool HasFlag(uint flag) => (Flags & flag) != 0;
 }
 
-/// <summary><c>struct ocf_voter</c></summary>
+/// <summary>The C layout of <c>struct ocf_voter</c>: one client of a voting group.</summary>
 internal readonly record struct CVoter(ulong Id, nint Node, nint Text, int Weight)
 {
     public static unsafe CVoter Create(Voter voter, Arena arena) =>
         new(voter.Id, (nint)arena.CopyText(voter.Node), (nint)arena.CopyText(voter.Text), voter.Weight);
 }
 
-/// <summary><c>struct ocf_vote_members</c></summary>
+/// <summary>The C layout of <c>struct ocf_vote_members</c>: a group's state and a pointer to its voters.</summary>
 internal readonly record struct CVoteMembers(ulong OwnId, nint State, nint Voters, nint VoterCount)
 {
+    /// <summary>Copies the response into the arena's native memory, and returns a pointer for a C callback.</summary>
     public static unsafe CVoteMembers* Write(VotersTold response, Arena arena)
     {
         var voters = (nint)arena.Copy<CVoter>([.. response.Voters.Select(voter => CVoter.Create(voter, arena))]);
@@ -56,7 +64,10 @@ internal readonly record struct CVoteMembers(ulong OwnId, nint State, nint Voter
     }
 }
 
-/// <summary><c>struct ocf_vote_round</c></summary>
+/// <summary>
+/// The C layout of <c>struct ocf_vote_round</c>: a phase of a vote that is open, or the last phase of a decided vote.
+/// The <c>Write</c> methods copy one into the arena's native memory, and return a pointer for a C callback.
+/// </summary>
 internal readonly unsafe record struct CVoteRound(
     ulong Number, int Phase, int Outcome, nint Text, nint State, ulong Expel, nint Applicant, nint Ballots,
     nint BallotCount)

@@ -5,11 +5,13 @@ using System.Text;
 
 namespace Ocf.Native;
 
-/// <summary><c>corosync_cfg_node_address_t</c>.</summary>
+/// <summary>
+/// The layout of Corosync's <c>corosync_cfg_node_address_t</c>: a node's address as a <c>sockaddr</c>, with its length.
+/// </summary>
 [StructLayout(LayoutKind.Sequential)]
 internal unsafe struct CfgAddress
 {
-    private const int MaxLength = 28;
+    private const int MaxLength = 28; // sizeof(struct sockaddr_in6)
 
     private readonly int _length;
     private fixed byte _address[MaxLength];
@@ -22,7 +24,10 @@ internal unsafe struct CfgAddress
     }
 }
 
-/// <summary><c>struct corosync_knet_link_status_v1</c>.</summary>
+/// <summary>
+/// The layout of Corosync's <c>struct corosync_knet_link_status_v1</c>: the state of one network link to a node. The
+/// fields are read only by the C caller.
+/// </summary>
 [StructLayout(LayoutKind.Explicit)]
 internal unsafe struct CfgLink
 {
@@ -38,12 +43,13 @@ internal unsafe struct CfgLink
         this = default;
         _isEnabled = true;
         _isConnected = isConnected;
+        // Leave the last byte of each buffer zero, so that the C string is terminated.
         fixed (byte* target = _source) Encoding.UTF8.GetBytes(source, new(target, HostLength - 1));
         fixed (byte* target = _destination) Encoding.UTF8.GetBytes(destination, new(target, HostLength - 1));
     }
 }
 
-/// <summary><c>struct corosync_cfg_node_status_v1</c>.</summary>
+/// <summary>The layout of Corosync's <c>struct corosync_cfg_node_status_v1</c>: a node and its links.</summary>
 [StructLayout(LayoutKind.Explicit)]
 internal struct CfgNodeStatus
 {

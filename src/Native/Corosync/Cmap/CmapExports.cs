@@ -7,6 +7,7 @@ namespace Ocf.Native;
 /// <summary>
 /// The functions of <c>corosync/cmap.h</c>. The map is read-only, so changing and tracking keys is not supported.
 /// <c>Calls</c> looks up the handle, passes it to the lambda, and turns an exception into a <see cref="CsError"/>.
+/// <c>Cs.Do</c> does only the last of these.
 /// </summary>
 internal static unsafe class CmapExports
 {
@@ -41,6 +42,8 @@ internal static unsafe class CmapExports
         return (nint)copy;
     });
 
+    // The map has only strings, uint8 and uint32 values. The getters for all other types pass CmapType.Other, which
+    // matches no key, so they always return an error.
     [UnmanagedCallersOnly(EntryPoint = "cmap_get_int8")]
     public static CsError GetInt8(long handle, byte* key, void* value) =>
         CopyTypedValue(handle, key, value, CmapType.Other);

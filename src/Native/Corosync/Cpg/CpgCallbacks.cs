@@ -3,7 +3,10 @@ using Ocf.Nodes;
 
 namespace Ocf.Native;
 
-/// <summary>Converts the events of a process group to CPG's types, and calls the client's functions.</summary>
+/// <summary>
+/// Converts the events of a process group to the types of Corosync's CPG library, and calls the C callbacks that the
+/// client has registered in <paramref name="model"/>. A "ring" is Corosync's word for a view.
+/// </summary>
 internal sealed unsafe class CpgCallbacks(CorosyncHandle handle, CpgModel model)
 {
     public bool WantsRings => model.RingChange != 0;
@@ -29,7 +32,8 @@ internal sealed unsafe class CpgCallbacks(CorosyncHandle handle, CpgModel model)
         var members = CpgAddress.Sorted(change.Members.Select(each => CpgAddress.FromMember(each)));
         var left = CpgAddress.Sorted(
             change.Gone.Select(each => CpgAddress.FromMember(each.Member, ToCpgReason(each.Because))));
-        // A member that was already in the group, on a node that was out of contact, is reported as NodeUp.
+        // Met lists the members that were already in the group, on a node that was out of contact. CPG reports them
+        // with the reason NodeUp.
         var joined = CpgAddress.Sorted(change.Joined.Select(
             each => CpgAddress.FromMember(each, change.Met.Contains(each) ? CpgReason.NodeUp : CpgReason.Join)));
         using var arena = new Arena();
@@ -41,8 +45,8 @@ internal sealed unsafe class CpgCallbacks(CorosyncHandle handle, CpgModel model)
     public void NotifyRingChange(ViewId view, int[] nodes)
     {
         var callback = (delegate* unmanaged<long, RingId, int, int*, void>)model.RingChange;
-        fixed (int* nodeIds = nodes) callback(
-            handle.Id, new(view.Founder.Index + 1u, view.Epoch), nodes.Length, nodeIds);
+        var ringId = new RingId(view.Founder.Index + 1u, view.Epoch); // Corosync's node ids start at 1.
+        fixed (int* nodeIds = nodes) callback(handle.Id, ringId, nodes.Length, nodeIds);
     }
 
     private static CpgReason ToCpgReason(GoneBecause because) => because switch

@@ -5,8 +5,9 @@ using Calls = Ocf.Native.HandleCalls<Ocf.Native.CpgHandle>;
 namespace Ocf.Native;
 
 /// <summary>
-/// The functions of <c>corosync/cpg.h</c>. <c>Calls</c> looks up the handle, passes it to the lambda, and turns an
-/// exception into a <see cref="CsError"/>.
+/// The functions of <c>corosync/cpg.h</c>, Corosync's C API for process groups. The <c>Calls</c> helpers look up the
+/// handle and pass it to the lambda, and <c>Calls.Get</c> stores the lambda's result through the given pointer. Both
+/// they and the <c>Cs</c> helpers turn an exception into a <see cref="CsError"/>.
 /// </summary>
 internal static unsafe class CpgExports
 {
@@ -24,6 +25,7 @@ internal static unsafe class CpgExports
     public static CsError InitializeModel(long* handle, int version, CpgModel* model, nint context)
     {
         if (version != CpgModel.V1) return CsError.InvalidParam;
+        // InitialRing is the only flag, and has the value 1.
         var hasUnknownFlags = model is not null && model->Flags > CpgModel.InitialRing;
         if (hasUnknownFlags) return CsError.InvalidParam;
         return Open(handle, model is null ? default : *model, context);
@@ -57,7 +59,7 @@ internal static unsafe class CpgExports
     [UnmanagedCallersOnly(EntryPoint = "cpg_join")]
     public static CsError Join(long handle, CpgName* group) => Calls.Do(handle, cpg => cpg.Join(CpgName.Read(group)));
 
-    /// <summary>The manual of CPG says that the second argument, the group, is ignored.</summary>
+    /// <summary>Leaves the group. The C function's second argument is omitted, because CPG ignores it.</summary>
     [UnmanagedCallersOnly(EntryPoint = "cpg_leave")]
     public static CsError Leave(long handle) => Calls.Do(handle, cpg => cpg.Leave());
 
@@ -81,6 +83,7 @@ internal static unsafe class CpgExports
             return members.Length;
         });
 
+    // "zcb" stands for zero-copy buffer.
     [UnmanagedCallersOnly(EntryPoint = "cpg_zcb_alloc")]
     public static CsError Allocate(long handle, nuint size, nint* buffer) =>
         Calls.Get(handle, buffer, cpg => cpg.Buffers.Allocate(size));

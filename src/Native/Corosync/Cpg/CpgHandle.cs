@@ -40,6 +40,7 @@ internal sealed class CpgHandle : CorosyncHandle
 
     public CpgBuffers Buffers { get; } = new();
 
+    /// <summary>Whether <see cref="Send"/> must refuse messages for now (flow control).</summary>
     public bool IsCongested => _member is { IsBacklogged: true } or { Outbox.IsFull: true };
 
     protected override bool IsCallbackImminent => _member is { Outbox.IsDeliveryExpected: true };
@@ -85,6 +86,7 @@ internal sealed class CpgHandle : CorosyncHandle
         WaitUntil(() => member.HasJoined || member.IsOver);
         if (!member.HasJoined) throw new CsException(CsError.Access, $"this process may not join '{group}'");
         new Thread(() => PumpInBackground(member)) { IsBackground = true, Name = "libcpg" }.Start();
+        // Does nothing unless this process is dlm_controld, which must wait here until the node allows lock recovery.
         DlmDaemon.OnJoined(this, group);
     }
 

@@ -37,6 +37,7 @@ internal sealed class CpgIteration : IDisposable
         var iteration = new CpgIteration();
         foreach (var group in groupFilter is null ? ReadGroups(handle) : [groupFilter])
         {
+            // Skip a group of other clients whose name has no CPG equivalent.
             if (CpgName.FromGroupName(group) is not { } name) continue;
             // An iteration over names has one entry for each group, without a member.
             CpgAddress[] members = type == CpgIterationType.NameOnly ? [default] : ReadMembers(handle, group);

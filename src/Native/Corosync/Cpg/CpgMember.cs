@@ -34,8 +34,8 @@ internal sealed class CpgMember
     // Whether the request to leave is under way or has succeeded. It is reset if the node refuses, to allow a retry.
     private bool _isLeaveRequested;
 
-    // During a view change, the nodes that continue into the next view. Null outside a view change, which ends once the
-    // members on all other nodes have been reported as gone.
+    // During a view change, the nodes that continue into the next view; otherwise null. Here a view change lasts until
+    // every group member on a node that dropped out has been reported as gone.
     private NodeSet? _survivingNodes;
 
     // Whether the next view has begun since the previous one ended.
@@ -66,7 +66,10 @@ internal sealed class CpgMember
     /// <summary>Whether the member has left, or was refused or expelled.</summary>
     public bool IsOver { get; private set; }
 
-    /// <summary>The number of answers so far, by which the background thread sees whether others are reading.</summary>
+    /// <summary>
+    /// The number of answers received so far. While it grows, the library's background thread knows that the client's
+    /// own threads are reading the connection.
+    /// </summary>
     public long AnswerCount { get; private set; }
 
     /// <summary>Whether too many received messages wait for the client to dispatch them.</summary>
@@ -125,7 +128,8 @@ internal sealed class CpgMember
 
     /// <summary>
     /// Holds back the ring callback of a new view until the members lost with that view have been reported. Ocf reports
-    /// the view first, but Corosync reports it last, and <c>dlm_controld</c> waits for a ring after each lost member.
+    /// the new view before the lost members, but Corosync reports it after them. <c>dlm_controld</c> relies on
+    /// Corosync's order: after each lost member it waits for a ring callback.
     /// </summary>
     private void DelayRingCallbacks(Message? answer)
     {
@@ -143,12 +147,14 @@ internal sealed class CpgMember
         _rings.SetHeld(_survivingNodes is not null);
     }
 
+    /// <summary>Queues the callback for a change of the members, which runs at the client's next dispatch.</summary>
     private void Post(GroupMembers change) => _handle.Post(() =>
     {
         DlmDaemon.OnChange(Group, change, _reader.Own);
         _callbacks.NotifyMembershipChange(_name, change);
     });
 
+    /// <summary>Queues the callback for a message, and counts the message's size until the callback runs.</summary>
     private void Post(GroupMessage message)
     {
         Interlocked.Add(ref _pendingBytes, MessageOverheadBytes + message.Content.Length);

@@ -10,6 +10,11 @@ namespace Ocf.Native;
 /// is in flight at a time, because a busy node could refuse one and accept the next. Messages that are added meanwhile
 /// are batched into one request.
 /// </summary>
+/// <remarks>
+/// A message that is too long for one request is sent in parts. Every request but the last has <c>IsPart</c> set.
+/// Messages leave the queue only when the node has accepted the last part, or the whole batch. After a refusal they
+/// stay queued until the owner calls <see cref="Send"/> again.
+/// </remarks>
 /// <param name="joinCall">The number of the call that joined the group.</param>
 internal sealed class CpgOutbox(CorosyncHandle handle, string group, ulong joinCall)
 {
@@ -33,6 +38,9 @@ internal sealed class CpgOutbox(CorosyncHandle handle, string group, ulong joinC
     /// <summary>Whether a message has just been ordered, so that the node's next answer is its delivery.</summary>
     public bool IsDeliveryExpected { get; set; }
 
+    /// <summary>Queues a message, and sends it unless a refused request is waiting to be repeated.</summary>
+    /// <param name="content">The bytes of the message.</param>
+    /// <param name="isSafe">Whether the message needs Corosync's delivery guarantee "safe".</param>
     public void Add(byte[] content, bool isSafe)
     {
         _queue.Enqueue((content, isSafe));
@@ -77,13 +85,14 @@ internal sealed class CpgOutbox(CorosyncHandle handle, string group, ulong joinC
 
     private void OnAnswer(SayInGroup request, GroupOutcome? outcome)
     {
+        // The node has either accepted the request (Done), or refused it so that it can safely be repeated.
         if (outcome is not (GroupOutcome.Done or GroupOutcome.Busy or GroupOutcome.TimedOut or GroupOutcome.NoQuorum))
             throw new CsException(CsError.Library, $"messages to '{group}' may be lost: {outcome}");
         _isRequestInFlight = false;
         if (request.IsPart)
         {
-            // After refusing a part the node refuses all further ones, so skip to an empty last part to end this
-            // attempt.
+            // After refusing a part, the node refuses all further parts of the message. So jump to the message's end,
+            // and send an empty last part. Its refusal resets the offset below, and the message is later sent anew.
             _offset = outcome == GroupOutcome.Done ? _offset + GroupItem.MaxContent : _queue.Peek().Content.Length;
         }
         else

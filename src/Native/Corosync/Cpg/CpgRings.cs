@@ -4,7 +4,10 @@ using Ocf.Resources;
 
 namespace Ocf.Native;
 
-/// <summary>Maps nodes to their Corosync ids, and presents the cluster's views as Totem rings.</summary>
+/// <summary>
+/// Presents the cluster's views to a client of libcpg, Corosync's process group library. Corosync calls a view a
+/// "ring", and names nodes by numeric ids, so each new view becomes a ring callback with the ids of its nodes.
+/// </summary>
 internal sealed class CpgRings(CorosyncHandle handle, CpgCallbacks callbacks)
 {
     private readonly Queue<Action> _pendingCallbacks = [];
@@ -46,10 +49,14 @@ internal sealed class CpgRings(CorosyncHandle handle, CpgCallbacks callbacks)
     public void Post(ulong view, IReadOnlyList<string> nodes)
     {
         _pendingCallbacks.Enqueue(() => callbacks.NotifyRingChange(ViewId.FromPacked(view), ReadIds(nodes)));
+        // Leaves the flag as it is, and posts the queue if callbacks are not being held back.
         SetHeld(_isHeld);
     }
 
-    /// <summary>Starts holding back ring callbacks, or stops and posts those that were held.</summary>
+    /// <summary>
+    /// Starts holding back ring callbacks, or stops and posts those that were held. The caller holds them back until
+    /// the client has been notified of the group members that were lost with the previous view.
+    /// </summary>
     public void SetHeld(bool isHeld)
     {
         _isHeld = isHeld;
@@ -57,8 +64,8 @@ internal sealed class CpgRings(CorosyncHandle handle, CpgCallbacks callbacks)
     }
 
     /// <summary>
-    /// Returns the sorted Corosync ids of the named nodes. The request need not wait for other nodes, because the
-    /// numbers come from the configuration.
+    /// Returns the sorted Corosync ids of the named nodes. An id is the node's number plus one. The status request has
+    /// a minimal timeout: the numbers come from the configuration, so it need not wait for other nodes.
     /// </summary>
     private int[] ReadIds(IReadOnlyList<string> names)
     {

@@ -6,11 +6,14 @@ using Ocf.Groups;
 
 namespace Ocf.Native;
 
-/// <summary><c>struct cpg_name</c>.</summary>
+/// <summary><c>struct cpg_name</c>: a process group's name in Corosync's C API (CPG). It may hold any bytes.</summary>
 [StructLayout(LayoutKind.Sequential)]
 internal unsafe struct CpgName
 {
-    /// <summary>Starts the group name of a CPG name that is encoded in Base64, as the empty one is.</summary>
+    /// <summary>
+    /// Ocf's group names are text. A CPG name that cannot be used as such, like the empty name, becomes this prefix
+    /// followed by its bytes in Base64.
+    /// </summary>
     private const string Base64Prefix = "base64:";
 
     private uint _length;
@@ -55,7 +58,7 @@ internal enum CpgReason
     ProcessDown,
 }
 
-/// <summary><c>struct cpg_address</c>.</summary>
+/// <summary><c>struct cpg_address</c>: identifies a member. Corosync numbers nodes from 1, and Ocf from 0.</summary>
 internal readonly record struct CpgAddress(int Node, int Process, CpgReason Reason)
 {
     public static CpgAddress FromMember(GroupMember member, CpgReason reason = CpgReason.Undefined) =>
@@ -84,6 +87,8 @@ internal readonly record struct CpgFunctions(nint Deliver, nint Change);
 internal readonly record struct CpgModel(int Version, CpgFunctions Functions, nint RingChange, uint Flags)
 {
     public const int V1 = 1;
+
+    /// <summary>The flag that asks for the current view (Corosync's "ring") right after a join.</summary>
     public const uint InitialRing = 1;
 }
 

@@ -3,7 +3,10 @@ using Calls = Ocf.Native.HandleCalls<Ocf.Native.QuorumHandle>;
 
 namespace Ocf.Native;
 
-/// <summary>The functions of <c>corosync/quorum.h</c>.</summary>
+/// <summary>
+/// Exports the functions of Corosync's libquorum (<c>corosync/quorum.h</c>), so that C programs written for Corosync
+/// can read and track Ocf's quorum.
+/// </summary>
 internal static unsafe class LibquorumExports
 {
     [UnmanagedCallersOnly(EntryPoint = "quorum_initialize")]
@@ -13,6 +16,8 @@ internal static unsafe class LibquorumExports
     [UnmanagedCallersOnly(EntryPoint = "quorum_model_initialize")]
     public static CsError InitializeModel(long* handle, int model, nint* data, uint* type, nint context)
     {
+        // The model is the version of the C struct with the callbacks. Model 0 has a quorum callback, and model 1 adds
+        // a members callback.
         if (model is not (0 or 1)) return CsError.InvalidParam;
         // The callbacks follow the model number, which fills the first word of the struct.
         nint* callbacks = data is null ? null : data + 1;

@@ -23,8 +23,8 @@ internal sealed record QuorumView(ViewId Id, bool IsQuorate, (uint Id, ulong Inc
     }
 
     /// <summary>
-    /// Builds the view from a membership update. Returns null if a fresh status is needed, because a member is not in
-    /// the node list, or the node may be the survivor of a two-node cluster.
+    /// Builds the view from a membership update. Returns null if the update is not enough, so that the caller must
+    /// fetch a fresh status.
     /// </summary>
     public static QuorumView? Create(MembershipTold response, NodeList nodes)
     {
@@ -35,6 +35,8 @@ internal sealed record QuorumView(ViewId Id, bool IsQuorate, (uint Id, ulong Inc
                select (NodeList.ToCorosyncId(node.Number), member.Incarnation),
         ];
         var hasUnknownMember = members.Length < response.Members.Count;
+        // Under Corosync's rules, the lone survivor of a two-node cluster has quorum even before it has fenced its
+        // peer. A membership update reports no quorum then, and only a status shows it.
         var mayBeSurvivor = response is { IsQuorate: false, Members.Count: < 2 };
         if (hasUnknownMember || mayBeSurvivor) return null;
         return new(ViewId.FromPacked(response.View), response.IsQuorate, members);

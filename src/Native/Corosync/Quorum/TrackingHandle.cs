@@ -2,7 +2,9 @@ using Ocf.Nodes;
 
 namespace Ocf.Native;
 
-/// <summary><c>CS_TRACK_*</c>.</summary>
+/// <summary>
+/// Corosync's <c>CS_TRACK_*</c> flags, by which a client asks to be notified of the current view, of changes, or both.
+/// </summary>
 [Flags]
 internal enum Tracking
 {
@@ -12,18 +14,23 @@ internal enum Tracking
 }
 
 /// <summary>
-/// The base of the handles of libquorum and libvotequorum. For each view it makes a callback for the members, and then
-/// one for their quorum.
+/// The base of the handles of Ocf's replacements for Corosync's libquorum and libvotequorum. While a client tracks the
+/// cluster, each new view queues two callbacks: one with the members, and then one with their quorum. The callbacks
+/// run later, when the client calls the library's dispatch function.
 /// </summary>
 internal abstract class TrackingHandle : NodeHandle
 {
+    // The id of the request that watches the membership; null while the handle is not tracking.
     private ulong? _watchCall;
 
     /// <summary>
-    /// Whether the client has a members callback. Without one, a view must not use up two dispatch calls.
+    /// Whether the client has a members callback. If not, none is queued, because an empty callback would still use up
+    /// one of the client's dispatch calls.
     /// </summary>
     protected abstract bool HasMembersCallback { get; }
 
+    /// <param name="flags">Whether to report the current view, later changes, or both.</param>
+    /// <param name="context">The client's own value, which is passed back in the callbacks.</param>
     public void StartTracking(Tracking flags, ulong context = 0)
     {
         if (flags is <= 0 or > (Tracking.Current | Tracking.Changes | Tracking.ChangesOnly))
@@ -57,8 +64,8 @@ internal abstract class TrackingHandle : NodeHandle
     protected abstract void NotifyQuorum(QuorumView view, NodeList nodes, ulong context);
 
     /// <summary>
-    /// One tracking subscription. It fills in the details of a view during the dispatch call, because the handler of an
-    /// answer cannot make requests.
+    /// One tracking subscription. Building a view may need a request to the node, which is not allowed inside the
+    /// handler of a membership update. So each view is built later, during the client's dispatch call.
     /// </summary>
     private sealed class Tracker
     {
@@ -87,13 +94,15 @@ internal abstract class TrackingHandle : NodeHandle
         }
 
         /// <summary>
-        /// Builds the view for an update. Keeps the current view if a status has already shown a newer one, because
-        /// ring ids must not go backwards.
+        /// Builds the view for a membership update. Keeps the current view if that is newer, as it can be after
+        /// <c>ReadNodes</c>, because the view ids that the client sees must not go backwards.
         /// </summary>
         private QuorumView BuildView(MembershipTold response)
         {
             if (response.View < _view.Id.Packed) return _view;
             if (QuorumView.Create(response, _nodes) is { } view) return view;
+
+            // The update alone is not enough, for example because it names an unknown node. Read the status afresh.
             _nodes = _handle.ReadNodes();
             return QuorumView.Create(_nodes);
         }

@@ -48,6 +48,7 @@ internal sealed unsafe class VoteQuorumHandle(VoteCallbacks callbacks) : Trackin
             Expected: expected,
             HighestExpected: expected,
             Total: total,
+            // Ocf may have quorum with fewer votes than a majority. The threshold must then not exceed the total.
             Quorum: nodes.IsQuorate ? Math.Min(majority, total) : majority,
             Flags: flags);
 

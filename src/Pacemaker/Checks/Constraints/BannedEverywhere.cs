@@ -33,8 +33,9 @@ internal static class BannedEverywhere
     }
 
     /// <summary>
-    /// Returns the unit that is placed as a whole, which is usually the outermost group or clone. A cluster file places
-    /// each instance of a globally unique clone separately.
+    /// Returns the resource to which a ban effectively applies, which is usually the outermost group or clone around
+    /// the banned resource. The exception is a clone with several children. That is how a cluster file models a
+    /// globally unique clone, whose instances are placed, and banned, separately.
     /// </summary>
     private static ModelResource GetPlacementUnit(ModelResource resource) =>
         resource.Outermost is { Kind: ResourceKind.Clone, Children.Count: > 1 } ? resource : resource.Outermost;

@@ -3,9 +3,9 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Pacemaker;
 
 /// <summary>
-/// Finds colocations that point the opposite way from the ordering. In a colocation the primary is placed first, and
-/// the dependent follows it. If the orders start or promote the dependent first, it cannot run without a primary that
-/// it does not need.
+/// Finds colocations that point the opposite way from the ordering. In a colocation the primary (the leader) is placed
+/// first, and the dependent (the follower) goes to its node. Suppose a file system follows a database, but is ordered
+/// to start before it. The file system then cannot run without the database, although it does not need the database.
 /// </summary>
 internal static class ColocationAgainstOrder
 {
@@ -24,7 +24,9 @@ internal static class ColocationAgainstOrder
             from link in model.Orders
             where link is { Order.Kind: OrderKind.Mandatory, Firsts.Count: 1, Thens.Count: 1 }
             select link).ToLookup(link => (link.Firsts[0], link.FirstAction, link.Thens[0]), link => link.Order.Id);
-        // The mistake is that the leader's start or promotion waits for that of the follower.
+        // The mistake is that the leader's start or promotion waits for the follower's. An ActionWait asks whether its
+        // second resource waits for its first. For a group, the member that starts first waits, and the member that
+        // starts last is waited for.
         var results = model.MandatoryOrder.CheckWaits(pairs, each => new ActionWait(
             [each.Follower.LastMember], GetActionForRole(each.Link.DependentRole, each.Follower),
             each.Leader.FirstMember, GetActionForRole(each.Link.PrimaryRole, each.Leader)));

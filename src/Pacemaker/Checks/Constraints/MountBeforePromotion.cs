@@ -39,6 +39,7 @@ internal static class MountBeforePromotion
     private static Mistake Describe(ModelResource mount, ModelResource[] disks)
     {
         var isCertain = GetDevice(mount).StartsWith(DrbdDevicePrefix, StringComparison.Ordinal);
+        // Constraints name the outermost resource: the group or clone that contains a primitive.
         var disk = disks[0].Outermost;
         var mountUnit = mount.Outermost;
         var subject = disks.Length == 1 ? $"'{disks[0].Id}'" : "its DRBD";

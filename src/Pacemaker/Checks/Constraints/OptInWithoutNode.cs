@@ -3,7 +3,8 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Pacemaker;
 
 /// <summary>
-/// Finds resources that no location constraint allows on any node. In an opt-in cluster they never run.
+/// Finds resources that no location constraint allows on any node. In an opt-in cluster, which has
+/// <c>symmetric-cluster=false</c>, such resources never run.
 /// </summary>
 internal static class OptInWithoutNode
 {
@@ -12,6 +13,8 @@ internal static class OptInWithoutNode
     private static IEnumerable<Mistake> Find(ClusterModel model)
     {
         if (model.FindOption("symmetric-cluster") is not { } symmetric || Written.IsTrue(symmetric)) return [];
+
+        // A constraint on a member of a group or clone counts for the top-level resource that contains the member.
         var admitted = model.Locations.Where(each => each.Location.Score >= 0).Select(each => each.Resource.Outermost);
         return from resource in model.Resources.Where(each => each.Parent is null).Except(admitted)
                select Mistake.Error(

@@ -15,6 +15,8 @@ internal static class OrderCycle
     /// </summary>
     private static IEnumerable<Mistake> Find(ClusterModel model)
     {
+        // A cycle is a list of links. In each link, an action of the resources in Thens waits for those in Firsts. A
+        // cycle and its opposite begin with the same order constraint, so that constraint identifies the mistake.
         var cycles = model.MandatoryOrder.Cycles
             .DistinctBy(links => (object)links[0].Order, ReferenceEqualityComparer.Instance);
         foreach (var cycle in cycles)

@@ -14,6 +14,7 @@ internal static class RoleWithoutPromotion
     private static IEnumerable<Mistake> Find(ClusterModel model) =>
         from use in FindRoleUses(model)
         where use.Resources.Count > 0 && !use.Resources.Any(each => each.IsPromotable)
+        // A constraint may refer to the same resource's role twice. Report it only once.
         group use by (use.Constraint, use.Resources[0]) into duplicates
         let first = duplicates.First()
         select Mistake.Error(

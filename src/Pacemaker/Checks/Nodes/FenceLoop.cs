@@ -12,6 +12,7 @@ internal static class FenceLoop
     {
         if (files.Corosync is not { } corosync || corosync.FindSection("quorum") is not { } quorum) yield break;
         if (quorum["two_node"] != "1" || quorum["wait_for_all"] != "0") yield break;
+        // With auto_tie_breaker only one fixed node has quorum alone, and without fencing there is no loop either.
         if (quorum["auto_tie_breaker"] == "1" || !files.IsOptionTrue("stonith-enabled", defaultValue: true))
             yield break;
         yield return corosync.CreateWarning(

@@ -16,8 +16,9 @@ internal static class ClusterFileSystem
         if (mounts.Count == 0) yield break;
         var dlms = model.Primitives
             .Where(each => each is { Type: "controld" or "dlm" or "dlm.service", IsCloned: true }).ToList();
-        // 'waits' tells whether the orders make the start of the mount wait for the start of the DLM.
-        foreach (var (mount, waits) in model.PlannedOrder.CheckWaits(mounts, each => new(dlms, "start", each, "start")))
+        // Pair each mount with whether the order constraints make its start wait for the start of any DLM.
+        var mountsWithWaits = model.PlannedOrder.CheckWaits(mounts, each => new(dlms, "start", each, "start"));
+        foreach (var (mount, waits) in mountsWithWaits)
         {
             var site = new MistakeSite(mount);
             if (mount.Parameter("options")?.Split(',').Contains("lockproto=lock_nolock") == true)
@@ -32,6 +33,7 @@ internal static class ClusterFileSystem
                 yield return Mistake.Warning(
                     site, $"no order makes '{mount.Id}' wait for '{dlms[0].Id}', so its start and its stop can fail",
                     "order its clone after that of the DLM, and colocate it with that");
+            // These policies stop or demote resources when quorum is lost. The default (null) is "stop".
             if (model.FindOption("no-quorum-policy") is null or "stop" or "demote")
                 yield return Mistake.Warning(
                     site, $"without quorum the stop of '{mount.Id}' hangs, because the DLM grants no lock",

@@ -26,8 +26,8 @@ internal static class UsedTwice
             "use it in one resource, and bind others to that one with a colocation and an order");
 
     /// <summary>
-    /// Pairs each user with an earlier one that it overlaps. Different logical volumes of one volume group do not
-    /// overlap, but each of them overlaps the whole volume group.
+    /// Pairs each resource with an earlier one that it overlaps. All of them name the same address, device or volume
+    /// group. Different logical volumes of one group do not overlap, but each of them overlaps the whole group.
     /// </summary>
     private static IEnumerable<(ModelResource First, ModelResource Second)> FindOverlaps(List<ModelResource> users)
     {
@@ -37,6 +37,7 @@ internal static class UsedTwice
         foreach (var user in users)
         {
             var volume = user.Parameter("lvname") ?? wholeKey;
+            // A resource that uses the whole overlaps every other, so pair it with the first of the list.
             var earlier = volume == wholeKey
                 ? users[0]
                 : byVolume.GetValueOrDefault(volume) ?? byVolume.GetValueOrDefault(wholeKey);

@@ -15,12 +15,14 @@ internal static class CoexistenceRule
     {
         if (trial.IsService)
         {
+            // A system service, such as a systemd unit, exists only once on a machine.
             trial.ReportRule(RuleId, RuleText, RuleVerdict.Skipped, "a service of the system is there once");
             return;
         }
 
         var second = new TestedInstance(first.Name + "-2", ApplyOverrides(first.Parameters, overrides));
-        // The name of the first parameter of each unique group whose values are the same in both resources.
+        // An agent declares which parameters must be unique, in groups: two resources must differ in at least one
+        // parameter of each group. Find the groups in which they do not, and name the first parameter of each.
         var clashingNames = trial.Description.Parameters
             .Where(each => each.UniqueGroup != "" && HasParameter(first, each.Name))
             .GroupBy(each => each.UniqueGroup)
@@ -43,7 +45,8 @@ internal static class CoexistenceRule
             return;
         }
 
-        // Stop the second resource first, to detect a stop that ends both.
+        // Start the first resource, and then start and stop the second. The first must still run afterwards, which
+        // detects an agent whose stop ends both.
         await trial.RunAsync(first, Step.Start);
         await trial.CheckRuleAsync(
             RuleId, RuleText, second, Step.Start, Step.ExpectRunning, Step.Stop, Step.ExpectStopped);

@@ -10,6 +10,7 @@ internal static class InterruptionRules
 {
     private static readonly TimeSpan MinKillDelay = TimeSpan.FromMilliseconds(2);
 
+    /// <summary>Tests a stop after a killed start, and then a stop after a killed stop.</summary>
     public static async Task RunAsync(Trial trial, TestedInstance resource)
     {
         await InterruptAsync(trial, resource, Step.Start, Step.Stop);
@@ -23,8 +24,8 @@ internal static class InterruptionRules
     }
 
     /// <summary>
-    /// Kills an action after half of its longest earlier duration. If it finishes before that, it is undone and tried
-    /// again with half the limit.
+    /// Runs <paramref name="step"/>, and kills it after half of its longest earlier duration. If the step finishes
+    /// before the kill, runs <paramref name="undo"/> and tries again with half the delay.
     /// </summary>
     private static async Task InterruptAsync(Trial trial, TestedInstance resource, Step step, Step undo)
     {

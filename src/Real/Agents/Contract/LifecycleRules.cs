@@ -1,7 +1,8 @@
 namespace Ocf.Real;
 
 /// <summary>
-/// Tests a resource from its first start to its stop, and repeats start and stop to check that they are idempotent.
+/// The contract test of a resource agent's life cycle. It drives a resource from its first start to its stop, and
+/// repeats start and stop to check that they are idempotent. Each rule has an id, a description, and the steps to run.
 /// </summary>
 internal static class LifecycleRules
 {

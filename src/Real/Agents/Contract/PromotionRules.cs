@@ -5,6 +5,10 @@ namespace Ocf.Real;
 /// </summary>
 internal static class PromotionRules
 {
+    /// <summary>
+    /// Checks four rules in order, each starting from the state that the previous one left. Each call gives the rule's
+    /// id, its description, the instance, and the steps to run.
+    /// </summary>
     public static async Task RunAsync(Trial trial, TestedInstance resource)
     {
         await trial.CheckRuleAsync(

@@ -54,6 +54,7 @@ internal sealed class StoreMigration(ClusterConfiguration configuration, NodeId 
     {
         BootTag => new BootRecord(reader.UInt(), self, [.. configuration.Nodes.Select(node => node.Name)]),
         PromiseTag => new PromiseRecord(reader.UInt(), reader.Packed<NodeId>(), ReadIncarnations(ref reader)),
+        // UpTo(n) reads a number from 0 to n. For an enum, n is its highest value in format 1.
         OffTag => new OffRecord(new OffFact(reader.Packed<NodeId>(), reader.UInt(), (OffReason)reader.UpTo(1))),
         HistoryTag => new FenceHistoryRecord(reader.UInt(), ReadFenceEntry(ref reader)),
         OperatorTag => new OperatorRecord(OperatorState.Initial with
@@ -78,6 +79,7 @@ internal sealed class StoreMigration(ClusterConfiguration configuration, NodeId 
         Coordinator: reader.Packed<NodeId>(),
         Executor: reader.Packed<NodeId>(),
         Device: configuration.Fencing.ElementAtOrDefault(reader.Int32())?.Id ?? "",
+        // A negative attempt number is stored as zero.
         Attempt: Math.Max(0, reader.Int32()),
         Outcome: (FenceOutcome)reader.UpTo(2),
         Took: new TimeSpan(reader.Int()),

@@ -8,9 +8,10 @@ namespace Ocf.Scenarios;
 /// passes before all have entered. A client never enters twice with the same text, so the text identifies an arrival.
 /// </summary>
 /// <remarks>
-/// A party is a client of the barrier. A generation is one use of the barrier, from the first arrival to its outcome.
-/// Each check returns a description of a violation, or null. The base class's <c>MatchesFirstSeen</c> records the first
-/// value for a key, and returns whether a later value equals it.
+/// A party is a client of the barrier, and an arrival is one entry of a party. A generation here is one use of the
+/// barrier, from the first arrival to its outcome. Each check returns null, or describes a violation in words that
+/// follow the client's name. The base class's <c>MatchesFirstSeen</c> records the first value for a key, and returns
+/// whether a later value equals it.
 /// </remarks>
 internal sealed class BarrierAgreementChecker(IProgramTruth truth) : ClientChecker<BarrierAgreementChecker.Party>(truth)
 {
@@ -47,6 +48,7 @@ internal sealed class BarrierAgreementChecker(IProgramTruth truth) : ClientCheck
             case BarrierTold response:
                 var arrival = (client.Id, client.ArrivalText ?? "");
                 client.ArrivalText = null;
+                // An arrival that was withdrawn must not appear in the release that any other party has seen.
                 if (response.Outcome == BarrierOutcome.Withdrawn)
                     return MatchesFirstSeen(_generationByArrival, arrival, NoGeneration)
                         ? null

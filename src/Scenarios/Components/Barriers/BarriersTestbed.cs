@@ -10,7 +10,10 @@ public static class BarriersTestbed
     /// <summary>The workload of clients that enter barriers.</summary>
     public static WorkloadKind Parties { get; } = new("barrier-parties");
 
-    /// <summary>The invariant S11, which <see cref="BarrierAgreementChecker"/> checks.</summary>
+    /// <summary>
+    /// Invariant S11 (barrier-agreement): no party (a client of a barrier) passes before all have entered, and all
+    /// parties get the same outcome. A barrier can be used again; a "generation" here is one such use.
+    /// </summary>
     public static Promise Agreement { get; } = new(
         "S11",
         "barrier-agreement",
@@ -21,6 +24,7 @@ public static class BarriersTestbed
         static truth => truth is IProgramTruth clientTruth ? new BarrierAgreementChecker(clientTruth) : null)
     {
         Exemptions = [ClientOfDegradedNodeExemption.Definition],
+        // Why the invariant cannot be checked in a run without simulated clients.
         WhyUnknown = "this world plays no clients",
     };
 

@@ -5,9 +5,12 @@ using Ocf.Events;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks S9 (event-order) for the cluster's built-in topics: all readers receive the same event for each number, each
-/// line matches its topic's schema, and each view is published once and in order. The topic <c>Lives</c> lists the
-/// members' incarnations. It must never have the same list twice in a row, and its last list must match a current view.
+/// Checks the invariant S9 (event-order) for the cluster's built-in topics. All readers must receive the same event for
+/// each number, each line must match its topic's schema, and each view must be published once and in order.
+/// <para>
+/// The topic <c>Lives</c> publishes the list of the members' incarnations. It must never publish the same list twice in
+/// a row, and its last list must match some node's current view.
+/// </para>
 /// </summary>
 internal sealed class ClusterTopicChecker(ITruth truth)
 {
@@ -15,6 +18,7 @@ internal sealed class ClusterTopicChecker(ITruth truth)
     private static readonly Dictionary<string, Regex> Schemas =
         ClusterTopic.All.ToDictionary(topic => topic.Name, topic => new Regex($"^(?:{topic.Schema})$"));
 
+    // The first delivery of each event to any reader, with which later deliveries are compared.
     private readonly Dictionary<(string Topic, ulong Number), EventTold> _events = [];
 
     public static bool IsClusterTopic(string topic) => Schemas.ContainsKey(topic);
@@ -46,6 +50,7 @@ internal sealed class ClusterTopicChecker(ITruth truth)
     /// <returns>The violation, as text that continues a sentence about the reader; null if there is none.</returns>
     public string? FindViolation(ReadEvents read, EventsTold response)
     {
+        // The reader has asked for the events after number read.After, and the response covers those up to its Last.
         var last = read.After;
         foreach (var next in response.Events)
         {

@@ -38,7 +38,9 @@ internal sealed class EventOrderChecker(IProgramTruth truth) : ClientChecker<Eve
     protected override string? DescribeAwaitedAnswer(User client)
     {
         if (client.PendingRequest is not ReadEvents { Subjects: [] } read) return null;
-        // Places has each topic of the read, with the number of the last event that the client has seen there.
+        // Places has each topic of the read, with the number of the last event that the client has seen there (After).
+        // The client must get an answer if the next event is known to exist. A reader of the cluster's topic of
+        // incarnations must also get one if the last event that it has read is out of date.
         var dueEvents =
             from position in read.Places
             where _texts.ContainsKey((position.Topic, position.After + 1))
@@ -58,9 +60,13 @@ internal sealed class EventOrderChecker(IProgramTruth truth) : ClientChecker<Eve
         var resultNumber = exchanged is StateChanged { Result: (StateOutcome.Done, var returnedNumber, _) }
             ? returnedNumber
             : default(ulong?);
+
+        // Remember what a new request will be checked against.
         if (exchanged is PublishEvent newPublishRequest) _publishRequests[newPublishRequest.Text] = newPublishRequest;
         if (exchanged is UseTopic newTopicRequest)
             client.AcknowledgedPosition = _cursors.GetValueOrDefault((newTopicRequest.Topic, newTopicRequest.Cursor));
+
+        // Check an answer against its request.
         switch (answeredRequest)
         {
             case PublishEvent publish when resultNumber is { } number:
@@ -126,6 +132,8 @@ internal sealed class EventOrderChecker(IProgramTruth truth) : ClientChecker<Eve
                     return violation;
                 nextIndex++;
             }
+
+            // An event whose text no client has seen yet has no known publish request, and so no known subject.
             var publishRequest = _texts.TryGetValue((read.Topic, number), out var text) ? _publishRequests[text] : null;
             var matchesFilter =
                 read.Subjects is [] || (publishRequest is not null && read.Subjects.Contains(publishRequest.Subject));

@@ -13,7 +13,10 @@ public static class EventsTestbed
     /// <summary>The workload of clients that read the cluster's built-in topics.</summary>
     public static WorkloadKind ClusterReaders { get; } = new("cluster-topics");
 
-    /// <summary>The invariant S9, which <see cref="EventOrderChecker"/> checks.</summary>
+    /// <summary>
+    /// The invariant S9 (<c>event-order</c>): all readers receive a topic's events once each and in the same order, and
+    /// are notified of any that they miss. <see cref="EventOrderChecker"/> checks it.
+    /// </summary>
     public static Promise Order { get; } = new(
         "S9",
         "event-order",
@@ -27,6 +30,7 @@ public static class EventsTestbed
         WhyUnknown = "this world plays no clients",
     };
 
+    /// <summary>Bundles the declarations above with the coverage probes, for the test bed to register.</summary>
     public static TestbedSlice Slice { get; } = new("events")
     {
         Promises = [Order],
@@ -35,6 +39,8 @@ public static class EventsTestbed
         Probes =
         [
             ProgramTalked.Probe<EventsTold>("events: a reader catches up", response => response.Events.Count > 1),
+            // Place is the index of the events' topic within the request, so it exceeds zero only for a second or later
+            // topic.
             ProgramTalked.Probe<EventsTold>("events: a reader of two topics", response => response.Place > 0),
             ProgramTalked.Probe<EventsTold>("events: a reader is told of lost ones", response => response.Lost > 0),
         ],

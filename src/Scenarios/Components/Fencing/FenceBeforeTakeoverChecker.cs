@@ -14,6 +14,7 @@ internal sealed class FenceBeforeTakeoverChecker(ITruth truth) : IChecker
 
     public bool IsExercised { get; private set; }
 
+    /// <summary>Checks the resources that have changed, and returns the first violation or null.</summary>
     public string? Look()
     {
         foreach (var index in truth.ChangedResources)
@@ -38,6 +39,7 @@ internal sealed class FenceBeforeTakeoverChecker(ITruth truth) : IChecker
     /// </summary>
     private string? FindTooManyPromotedInstances(Resource resource)
     {
+        // Instance is set only for a resource of a globally unique clone. Starting lists the promotions just begun.
         if (resource.Instance is not { Owner: var clone } || truth.Promotion(resource.Index).Starting.Count == 0)
             return null;
         var group = truth.Cluster.Groups[truth.Cluster.FindGroupWith(resource.Id)];
@@ -62,6 +64,8 @@ internal sealed class FenceBeforeTakeoverChecker(ITruth truth) : IChecker
             var (node, possiblyActiveNodes) = roleTruth.Starting[i];
             IsExercised = true;
             if (possiblyActiveNodes.Count < maxActive) continue;
+
+            // An exemption allows some overlaps of two promoted instances during a switchover.
             var isPromotion = roleTruth == truth.Promotion(resource.Index);
             if (isPromotion && SwitchoverWithoutStopExemption.Excuses(truth, resource, possiblyActiveNodes + node))
                 continue;

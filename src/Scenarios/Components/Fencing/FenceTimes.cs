@@ -3,7 +3,8 @@ using Ocf.Hosting;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Measures each time from the first request to fence a node until it is confirmed off, in microseconds.
+/// Measures how long each fencing of a run took, in microseconds: from the first request to fence a node until the node
+/// is confirmed off.
 /// </summary>
 internal static class FenceTimes
 {
@@ -13,8 +14,8 @@ internal static class FenceTimes
     public static IReadOnlyList<long> ListCompleted(ITruth truth) => Measure(truth).Times;
 
     /// <summary>
-    /// Returns the completed times, plus <c>OpenOutage.Duration</c> for each unfinished fencing. A fencing is
-    /// unfinished if its target is neither off nor back in a view with quorum.
+    /// Returns the completed times, plus the marker value <c>OpenOutage.Duration</c> for each unfinished fencing. A
+    /// fencing is unfinished if its target is neither off nor back in a view with quorum.
     /// </summary>
     public static IReadOnlyList<long> ListIncludingUnfinished(ITruth truth)
     {

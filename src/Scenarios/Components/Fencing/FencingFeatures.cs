@@ -7,10 +7,11 @@ namespace Ocf.Scenarios;
 /// keeps its generated power switches.
 /// </summary>
 /// <remarks>
-/// A feature is added to one in <c>OneIn</c> of the runs for which <c>Fits</c> is true, and never together with a
-/// feature that its <c>Excludes</c> names. A late feature is added after the others. The draft is the scenario that is
-/// being generated, and a pair is a two-node cluster. The invariant S1 says that a resource is never active on two
-/// nodes, and S2 that nothing is recovered from a node that may still run it.
+/// A feature's callback edits the draft, which is the scenario that is being generated. A feature is added to one in
+/// <c>OneIn</c> of the runs for which <c>Fits</c> is true, and never together with a feature that its <c>Excludes</c>
+/// names. Some of those names, such as "a pair", belong to features in other files. A feature with <c>IsLate</c> is
+/// added after the others. A pair is a two-node cluster. After a split its nodes race to fence each other, and a
+/// fencing delay decides which one wins.
 /// </remarks>
 internal static class FencingFeatures
 {
@@ -37,6 +38,7 @@ internal static class FencingFeatures
             draft.SetProperty("startup-fencing", "false");
         })
         {
+            // A cluster with all kinds of objects has options that may need fencing.
             Fits = draft => !draft.HasAllObjects,
             Excludes = FeaturesNeedingFencing,
         },
@@ -151,13 +153,14 @@ internal static class FencingFeatures
         {
             Excludes = ["no fencing", "an upgrade", "an upgrade by clean restarts"],
         },
-        // A node's resources stop when it loses power, so under these faults S1 and S2 hold without fencing.
+        // A node's resources stop when it loses power. So even without fencing, these faults cannot break the
+        // invariants S1 (no resource is active on two nodes) and S2 (nothing is recovered from a node that may run it).
         CreateUnfencedFeature("failover without fencing", FeaturesLosingLiveNodes, draft => draft.SetOnChaosIfAbsent(
             "mix", "[blackout, fast-reboot, crash, power-off, restart, standby, move, resource-die]")) with
         {
             Fits = draft => IsUnfenced(draft) && draft.MayChooseFaults,
         },
-        // S1 and S2 hold under any fault for a resource pinned to one node, and for a clone that runs on all nodes.
+        // No fault can break S1 and S2 for a resource pinned to one node, or for a clone that runs on all nodes.
         CreateUnfencedFeature("pinned resources without fencing", ["failover without fencing"], draft =>
         {
             var others = string.Join(", ", draft.Nodes.Skip(1).Select(node => $"{node}: INFINITY"));
@@ -183,6 +186,7 @@ internal static class FencingFeatures
 
     /// <summary>The names of the features that need fencing, or configure a kind of it.</summary>
     private static string[] FeaturesWithFencing =>
+        // Skip(1) leaves out "no fencing".
         [.. FeaturesNeedingFencing, "startup-fencing", .. FencingKinds.Skip(1).Select(each => each.Name)];
 
     private static bool IsUnfenced(ScenarioDraft draft) => draft.GetSetting("properties", "fencing-enabled") == "false";
@@ -208,6 +212,7 @@ internal static class FencingFeatures
         string[] externalAgents = ["'sim:power-switch'", "fence_scsi", "fence_ifmib, cuts: network"];
         string[] selfResetAgents =
             [$"fence_watchdog, timeout: {DeviceTimeout(draft)}", $"fence_poison_pill, timeout: {DeviceTimeout(draft)}"];
+        // "fallback" is listed repeatedly to make it more likely. "by node" needs at least two nodes.
         var layout = draft.OneOf("fallback", "fallback", "together", draft.Nodes.Length > 1 ? "by node" : "fallback");
         var first = draft.OneOf(externalAgents);
         // A device by which a node resets itself never shares a level with another device.
@@ -235,9 +240,9 @@ internal static class FencingFeatures
     /// </summary>
     private static void AddDeviceChange(ScenarioDraft draft)
     {
-        if (draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>().ToArray() is not [.., var lastDevice] devices)
-            return;
-        // The timeout must fit the token, so it is longer if the token is long.
+        var devices = draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>().ToArray();
+        if (devices is not [.., var lastDevice]) return;
+        // A device's minimum timeout grows with the token, so a long token needs a longer timeout.
         var change = $"timeout: {(draft.GetSetting("timing", "token") == "5s" ? 80 : 40)}s";
         // "dog" and "pill" are the ids that the features above give a watchdog and a poison pill. A pair gets no spare,
         // because its fencing delay decides a race only if both nodes use the same kind of device.

@@ -40,16 +40,19 @@ public static class FencingTestbed
         WhyUnknown = "no report shows whether a node was well when it was fenced",
     };
 
+    /// <summary>The metric of how long a fencing takes, from its first request to its confirmation.</summary>
     public static Metric FenceSeconds { get; } = Metric.ForOutages(
         "fence_seconds", "from the first request to cut a node to its being confirmed off", FenceTimes.ListCompleted,
         FenceTimes.ListIncludingUnfinished);
 
+    /// <summary>The metric of how often nodes were fenced. The kind <c>Cut</c> is a node being cut off.</summary>
     public static Metric FencingCount { get; } = Metric.AtEnd(
         "fencing_count",
         MetricUnit.Count,
         "how many times a node was fenced in a run",
         static truth => [truth.Fencing.Entries.Count(entry => entry.Kind == FencingKind.Cut)]);
 
+    /// <summary>Everything that fencing contributes to test runs, in the form in which the testbed registers it.</summary>
     public static TestbedSlice Slice { get; } = new("fencing")
     {
         Features = FencingFeatures.All,

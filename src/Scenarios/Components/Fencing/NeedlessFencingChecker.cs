@@ -5,15 +5,17 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks L2: no node is fenced without need. <see cref="NeedlessStopChecker"/> checks the rest of the invariant.
+/// Checks the part of invariant L2 that says that no node is fenced without need. It also runs
+/// <see cref="NeedlessStopChecker"/>, which checks the other part: no resource is stopped without need.
 /// </summary>
 /// <remarks>
-/// <para>
-/// There are three kinds of needless fencing. The first is a request to fence a node that has long been healthy, has
-/// had no failure, and whose links to a majority are at least as good as the majority's own. The second is to keep
-/// requesting the fencing of a node that was reported off and has not been on since. The third is two nodes fencing
-/// each other.
-/// </para>
+/// <para>Fencing is needless in four cases:</para>
+/// <list type="number">
+/// <item>The target has long been healthy, has had no failure, and has good links (<see cref="CheckCause"/>).</item>
+/// <item>A node keeps requesting the fencing of a target that was reported off and has not been on since.</item>
+/// <item>Two nodes fence each other.</item>
+/// <item>A node with a defect, such as an unplugged cable, fences a healthy node that should have won the race.</item>
+/// </list>
 /// <para>
 /// A requester may repeat an answered request once, and retry that repetition until it is answered too. For example,
 /// n1 is told that n3 is off, and then learns that n2 has seen a later incarnation of n3. The answer no longer proves
@@ -87,6 +89,8 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
         AllowRepetitionForLaterIncarnation(entry);
         var isRepetition = _reportedOff[entry.By.Index].Contains(entry.Target);
         var hasUsedUpRepetition = _repetitionAnswered[entry.By.Index].Contains(entry.Target);
+
+        // The exemption covers a repetition, unless the one allowed repetition has been answered already.
         if ((isRepetition || hasUsedUpRepetition) && !FencedOnceMoreExemption.Excuses(truth, hasUsedUpRepetition))
             return $"{requester} has {target} fenced again and again, though it was told that {target} is off";
         if (isRepetition) _repeating[entry.By.Index] += entry.Target;
@@ -116,14 +120,16 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
             return $"{requester} fences {target}, although {truth.Cluster.NameOf(_lossyLink.LastFencedNode)} at the "
                 + $"other end of the "
                 + "lossy link is fenced already";
+
+        // If the requester has a defect, remember it. CheckPowerCut reports it if the target really loses power.
         var decidedAt = GetDecisionTime(entry);
         if (ShouldHaveLostRace(entry, decidedAt))
             _defects[entry.By.Index, entry.Target.Index] = DescribeDefect(entry.By);
 
-        // Either of two conditions makes the fencing needless, if it had lasted long enough at the decision:
-        // - "well": the target was healthy, and had good links to a majority,
-        // - "faultless": the target was healthy, and had no faulty link to any running node.
-        // A node is faultless without being well if too few other nodes are running to form a majority.
+        // The fencing is needless if the target was healthy for long enough before the decision, and in addition
+        // - had good links to a majority of the nodes ("well"), or
+        // - had no faulty link to any running node ("faultless").
+        // The second case matters when too few nodes are running to form a majority.
         var wasWell = truth.HadLastedLongEnough(truth.WellSince(entry.Target), decidedAt);
         if (!wasWell)
         {
@@ -170,14 +176,16 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
     }
 
     /// <summary>
-    /// Returns whether the node has quorum alone, through <c>two-node</c>, its votes or a tie-breaker. Its waiting
-    /// would then not help a peer that lacks quorum
+    /// Returns whether the node has quorum alone, through <c>two-node</c>, its votes or a tie-breaker. Such a node need
+    /// not let its peer fence first, because a peer without quorum cannot fence
     /// (scenario <c>a-node-with-most-votes-and-no-carrier-waits-and-then-fences</c>).
     /// </summary>
     private bool HasQuorumAlone(NodeId node)
     {
         if (truth.Cluster.Quorum.TwoNode) return true;
         if (2 * truth.Cluster.Nodes[node.Index].Votes > truth.Cluster.Nodes.Sum(each => each.Votes)) return true;
+
+        // The node has requested fencing, so it has quorum. If it is alone and has no witness, a tie-breaker gave that.
         var membersInView = truth.ViewOf(node)?.Nodes - truth.RemoteNodes;
         return truth.Cluster.Quorum.Witness is null && membersInView?.Count == 1;
     }
@@ -200,12 +208,13 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
     {
         var requester = entry.By.Index;
         var target = entry.Target.Index;
-        // The fencing is mutual if the target has fenced the requester before, and the requester is still off. ByLife
-        // is the requester's incarnation when it made this request. It must be the incarnation that was fenced, because
-        // a slow device may only now execute the request of an earlier incarnation.
+        // The fencing is mutual if the target has fenced the requester before, and the requester is still off. A slow
+        // device may only now execute the request of an earlier incarnation, which does not count.
         var incarnation = truth.LifeOf(entry.By);
-        var isRequesterStillOff =
-            _fencedIncarnations[requester] == incarnation && entry.ByLife == incarnation && !truth.HasPower(entry.By);
+        var incarnationAtRequest = entry.ByLife;
+        var isRequesterStillOff = _fencedIncarnations[requester] == incarnation
+            && incarnationAtRequest == incarnation
+            && !truth.HasPower(entry.By);
         var isMutual = isRequesterStillOff && _fencedBy[requester] == entry.Target;
         _fencedIncarnations[target] = truth.LifeOf(entry.Target);
         _fencedBy[target] = entry.By;
@@ -236,6 +245,7 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
         return null;
     }
 
+    /// <summary>Forgets that the target was reported off, as it has power again. This is never a violation.</summary>
     private string? OnRestored(NodeId target)
     {
         foreach (var requester in truth.Cluster.AllNodes) ForgetReports(requester.Index, target);

@@ -3,6 +3,11 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>The swarm features that vary how nodes start, restart and are upgraded.</summary>
+/// <remarks>
+/// A feature adds steps, written in YAML, to the draft of a generated scenario. It is applied to one in <c>OneIn</c> of
+/// the drafts that pass its <c>Fits</c> test, and never together with a feature that its <c>Excludes</c> names.
+/// <c>draft.OneOf</c> picks at random. In a <c>rolling</c> step, <c>$node</c> stands for each node in turn.
+/// </remarks>
 internal static class HostingFeatures
 {
     public static IReadOnlyList<Feature> All { get; } =

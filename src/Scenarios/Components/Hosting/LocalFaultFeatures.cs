@@ -4,6 +4,11 @@ namespace Ocf.Scenarios;
 /// The swarm features that inject faults into a node's own files, drivers and child processes. No <c>chaos</c> step
 /// generates these faults.
 /// </summary>
+/// <remarks>
+/// A <see cref="Feature"/> is added to one in <c>OneIn</c> of the generated scenarios for which <c>Fits</c> is true,
+/// and is never combined with the features that <c>Excludes</c> names. It adds steps, written in YAML, to the draft of
+/// the scenario. A feature with <c>IsLate</c> is added after the others, because it depends on them.
+/// </remarks>
 internal static class LocalFaultFeatures
 {
     private const string WatchdogAgent = "fence_watchdog";
@@ -59,10 +64,9 @@ internal static class LocalFaultFeatures
         {
             IsLate = true,
 
-            // Without the meta-data, a node learns only from its peers that the agent needs unfencing, and below
-            // protocol level 4 it cannot. So skip runs that have both such an agent and an older protocol level.
-            Fits = draft => draft.File.Find("protocol-levels") is null || !draft.Cluster.ItemsOf("fencing")
-                .Any(each => (each as YamlMapping)?.TextOf("agent") == SimulatedCluster.UnfencingAgent),
+            // The meta-data tells a node that its agent needs unfencing. Without it, the node must learn this from its
+            // peers, which takes protocol level 4. So skip runs that both set protocol levels and have such an agent.
+            Fits = draft => draft.File.Find("protocol-levels") is null || !HasUnfencingAgent(draft),
         },
         new("a node that starts without the disk of its pill", OneIn: 3, draft =>
         {
@@ -72,6 +76,7 @@ internal static class LocalFaultFeatures
         })
         {
             IsLate = true, Excludes = ["a node that never starts", "storage fencing", "fencing by reboot"],
+            // Another feature gives its poison pill device the id "pill".
             Fits = draft => draft.Cluster.ItemsOf("fencing").Any(each => (each as YamlMapping)?.TextOf("id") == "pill"),
         },
         new("a faulty driver of a watchdog", OneIn: 3, draft => AddDeviceFaults(
@@ -81,6 +86,9 @@ internal static class LocalFaultFeatures
             IsLate = true,
         },
     ];
+
+    private static bool HasUnfencingAgent(ScenarioDraft draft) => draft.Cluster.ItemsOf("fencing")
+        .Any(device => (device as YamlMapping)?.TextOf("agent") == SimulatedCluster.UnfencingAgent);
 
     /// <summary>Picks where a fault applies: any one node, one member, or all nodes.</summary>
     private static string PickFaultyNodes(ScenarioDraft draft) =>

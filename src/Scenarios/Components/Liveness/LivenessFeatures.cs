@@ -1,6 +1,9 @@
 namespace Ocf.Scenarios;
 
-/// <summary>The swarm features that vary networks and failure detectors.</summary>
+/// <summary>
+/// The swarm features that vary networks and failure detectors. Each feature edits the draft of a generated scenario,
+/// with a chance of one in <c>OneIn</c>.
+/// </summary>
 internal static class LivenessFeatures
 {
     public static IReadOnlyList<Feature> All { get; } =
@@ -19,6 +22,7 @@ internal static class LivenessFeatures
             draft.Add("constraints", "location: g1 if routers gt 0, score: 1000");
             draft.AddStep($"at: 5s..25s, for: 1s..10s, lose-route: {draft.OneOf("any", "all")}");
         }),
+        // In one of 12 scenarios, sets this cluster property to one of the two values.
         Feature.ForProperty("sick-node-handover", 12, "3s", "10s"),
     ];
 }

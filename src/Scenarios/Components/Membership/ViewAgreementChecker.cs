@@ -4,8 +4,9 @@ using Ocf.Nodes;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks S4, the agreement on views. Nodes that install the same view id install the same members in the same order.
-/// A view contains the node that installs it. The view ids that a node installs only grow, even across crashes.
+/// Checks invariant S4, the agreement on views. Nodes that install the same view id install the same members in the
+/// same order. A view contains the node that installs it. The view ids that a node installs only grow, even across
+/// crashes.
 /// </summary>
 /// <remarks>
 /// <para>
@@ -80,6 +81,7 @@ internal sealed class ViewAgreementChecker(ITruth truth) : IChecker
                     + "that none agreed to";
         }
 
+        // Compare the view with the first one that any node installed under the same id and founder's disk.
         var id = (view.Id, DiskOf(view.Id.Founder, view));
         if (!_firstInstalledViews.TryGetValue(id, out var firstInstalled))
         {
@@ -100,11 +102,13 @@ internal sealed class ViewAgreementChecker(ITruth truth) : IChecker
             return $"{truth.Cluster.NameOf(node)} installs {view} at protocol level {view.Level} after "
                 + $"level {lastLevel}";
         lastLevel = view.Level;
+        // Newcomers are the members whose stores were empty or rolled back.
         var isFounding = view.Newcomers == view.Nodes && truth.Quorate(node);
         if (isFounding) _lastFounding = (view.Level, view.Nodes);
         var nodesThatHaveSharedQuorum = truth.Exemptions.Quorums.Joined;
         foreach (var other in nodesThatHaveSharedQuorum | view.Nodes)
         {
+            // LastLifeOf is zero if the members have never agreed on an incarnation of that node.
             var isKnownToMembers = view.LastLifeOf(other) > 0;
             if (isKnownToMembers && truth.NewestLevelOf(other) < view.Level && !IsExemptFromLevel(other, view))
                 return $"{truth.Cluster.NameOf(node)} installs {view} at protocol level {view.Level}, which "

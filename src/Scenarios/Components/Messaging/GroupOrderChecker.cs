@@ -4,12 +4,13 @@ using Ocf.Nodes;
 
 namespace Ocf.Scenarios;
 
-/// <summary>
-/// Checks S5, the ordered delivery of process group messages. It passes each item (a message or another group action)
-/// that is sent or delivered in a view to <c>GroupJudge</c>, which checks the delivery rules within that view.
-/// The judge forgets finished views, so this checker itself verifies that no message is delivered again in a later
-/// view, or after a later message of the same sender.
-/// </summary>
+/// <summary>Checks invariant S5, the ordered delivery of process group messages.</summary>
+/// <remarks>
+/// An item is a message or another action in a group. This checker passes each item that a node sends or delivers to
+/// <c>GroupJudge</c>, which checks the delivery rules within one view. The judge knows nodes, views and items only by
+/// text names, and it forgets finished views. So this checker itself verifies, across views, that no message is
+/// delivered twice, or after a later message of the same sender.
+/// </remarks>
 internal sealed class GroupOrderChecker(IExactTruth truth) : IChecker
 {
     private readonly GroupJudge _judge = new();
@@ -25,10 +26,13 @@ internal sealed class GroupOrderChecker(IExactTruth truth) : IChecker
     private (GroupItem? Item, string Name, string Content)[] FormatCache =>
         field ??= new (GroupItem?, string, string)[1024];
 
+    /// <summary>This checker runs when the nodes have raised events.</summary>
     public Aspect Judges => Aspect.Raised;
 
+    /// <summary>Whether any item was delivered, so that the run has tested the invariant.</summary>
     public bool IsExercised { get; private set; }
 
+    /// <summary>Checks the events raised since the last call. Returns a violation, or null if there is none.</summary>
     public string? Look()
     {
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
@@ -51,6 +55,7 @@ internal sealed class GroupOrderChecker(IExactTruth truth) : IChecker
                 case ItemDelivered delivered:
                     IsExercised = true;
                     if (CheckDelivery(_incarnationNames[node.Index], delivered.Item) is { } violation) return violation;
+                    // IsEnding means that the view is ending, so the members that it has lost may lack the item.
                     if (delivered.IsEnding) _judge.Add(new GroupEndingEntry(_incarnationNames[node.Index]));
                     var formatted = Format(delivered.Item);
                     _judge.Add(
@@ -82,10 +87,12 @@ internal sealed class GroupOrderChecker(IExactTruth truth) : IChecker
     {
         var view = begun.View;
         var name = FormatIncarnation(node, view.IncarnationOf(node));
+        // If the node has restarted, tell the judge that its previous incarnation has ended.
         if (_incarnationNames[node.Index] is { } last && last != name) _judge.Add(new GroupOverEntry(last));
         _incarnationNames[node.Index] = name;
         // The founder's incarnation makes the name unique even if a view id recurs.
         var viewName = $"{view.Id.Packed}.{view.IncarnationOf(view.Id.Founder)}";
+        // Together are the members that come from the same previous view as this node.
         _judge.Add(new GroupViewEntry(
             name, viewName, FormatIncarnations(view.Nodes, view), FormatIncarnations(begun.Together, view)));
     }
@@ -101,8 +108,9 @@ internal sealed class GroupOrderChecker(IExactTruth truth) : IChecker
     /// </summary>
     private (string Name, string Content) Format(GroupItem item)
     {
-        // Each item has one slot in the cache, and a collision only replaces the entry.
-        ref var cached = ref FormatCache[(item.Number * 8 + item.From.Node.Index) % (ulong)FormatCache.Length];
+        // Hash the item's number and sender to a slot of the cache. A collision only replaces the entry.
+        var slot = (item.Number * 8 + item.From.Node.Index) % (ulong)FormatCache.Length;
+        ref var cached = ref FormatCache[slot];
         if (cached.Item != item)
             cached = (item, $"{FormatIncarnation(item.From.Node, item.From.Life)}/{item.Number}",
                 $"{item.Kind} {item.Group} {item.From.Number} {Convert.ToHexString(item.Content.Bytes.Span)}");

@@ -4,9 +4,9 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks S3 for process groups with dynamic voting. A primary is the set of nodes on which a group has quorum. A
-/// group's primaries must form a single sequence: each has a unique number, and contains a majority of the previous
-/// primary's nodes.
+/// Checks invariant S3b (<c>group-quorum</c>) for process groups with dynamic voting, in which quorum is counted among
+/// the nodes that last had it. A primary is the set of nodes on which a group has quorum. A group's primaries must form
+/// a single sequence: each has a unique number, and contains a majority of the previous primary's nodes.
 /// </summary>
 internal sealed class GroupPrimaryChecker(IServiceTruth truth) : IChecker
 {
@@ -17,10 +17,12 @@ internal sealed class GroupPrimaryChecker(IServiceTruth truth) : IChecker
     private readonly SortedDictionary<string, SortedDictionary<ulong, GroupPrimary>> _primariesByGroup =
         new(StringComparer.Ordinal);
 
+    /// <summary>This checker reads the events that the nodes raise.</summary>
     public Aspect Judges => Aspect.Raised;
 
     public bool IsExercised => _primariesByGroup.Count > 0;
 
+    /// <summary>Checks the primaries that were reported since the last call. Returns a violation, or null.</summary>
     public string? Look()
     {
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
@@ -30,6 +32,7 @@ internal sealed class GroupPrimaryChecker(IServiceTruth truth) : IChecker
         return null;
     }
 
+    /// <summary>Records that a node has reported a primary. Returns a violation, or null.</summary>
     private string? CheckPrimary(NodeId node, GroupPrimaryFormed formed)
     {
         if (!_primariesByGroup.TryGetValue(formed.Group, out var primaries))
@@ -45,6 +48,7 @@ internal sealed class GroupPrimaryChecker(IServiceTruth truth) : IChecker
         var isNumberReused =
             primaries.TryGetValue(primary.Number, out var existing)
                 && (existing != primary || _reports.Contains(report));
+        // Below protocol level 3, a number may be reused if a node of its first primary has got a new disk.
         if (isNumberReused && BeforeLevel3Exemption.ExcusesReusedNumber(truth, node, existing.Nodes))
         {
             // The reuse is exempt, so the sequence starts again at this number.
@@ -55,13 +59,20 @@ internal sealed class GroupPrimaryChecker(IServiceTruth truth) : IChecker
 
         var isNewOnNode = _reports.Add(report);
         if (!isNewOnNode) return $"has a second primary with number {primary.Number} on {truth.Cluster.NameOf(node)}";
-        var isNewInGroup = primaries.TryAdd(primary.Number, primary);
-        if (!isNewInGroup)
-            return primaries[primary.Number] == primary
-                ? null
-                : $"has two primaries with number {primary.Number}: {NamesOf(primaries[primary.Number])} and "
-                    + NamesOf(primary);
-        // Primaries may be reported out of order, so check against both the predecessor and the successor.
+        if (primaries.TryAdd(primary.Number, primary)) return CheckNeighbours(primary, primaries);
+
+        // Another node has reported this number already, and must have meant the same primary.
+        var recorded = primaries[primary.Number];
+        if (recorded == primary) return null;
+        return $"has two primaries with number {primary.Number}: {NamesOf(recorded)} and " + NamesOf(primary);
+    }
+
+    /// <summary>
+    /// Checks that a new primary continues its predecessor, and is continued by its successor. It may have a successor
+    /// already, because primaries can be reported out of order. Returns a violation, or null.
+    /// </summary>
+    private string? CheckNeighbours(GroupPrimary primary, SortedDictionary<ulong, GroupPrimary> primaries)
+    {
         foreach (var (number, other) in primaries)
         {
             var (earlier, later) = number < primary.Number ? (other, primary) : (primary, other);

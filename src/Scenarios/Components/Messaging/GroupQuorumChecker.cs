@@ -5,9 +5,9 @@ using Ocf.Nodes;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks L4: all members of a process group in one view have received the same answer about the group's quorum, and it
-/// is the answer that the group's quorum rule gives. A wrong answer is a violation only once it has lasted, while the
-/// members stayed on the same nodes and the view had no fault.
+/// Checks invariant L4 (group-quorum-told): all members of a process group in one view have received the same answer
+/// about the group's quorum, and it is the answer that the group's quorum rule gives. A wrong answer is a violation
+/// only once it has lasted, while the members stayed on the same nodes and the view had no fault.
 /// </summary>
 /// <remarks>
 /// A "difference" is a member whose last reported quorum state is not the expected one. Sometimes the checker cannot
@@ -38,9 +38,11 @@ internal sealed class GroupQuorumChecker(IExactTruth truth) : IChecker
 
     public bool IsExercised { get; private set; }
 
+    /// <summary>Returns a description of the first violation in the present state, or null if there is none.</summary>
     public string? Look()
     {
         var hasChanged = _primaries.Update();
+        // A ProgramTalked event carries one request or answer (What) of one client (Program).
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
             if (truth.NewlyRaised[i] is (var node, ProgramTalked exchange))
                 hasChanged |= ApplyExchange(node, exchange);
@@ -97,14 +99,16 @@ internal sealed class GroupQuorumChecker(IExactTruth truth) : IChecker
             var rules =
                 groupMembers.Select(member => member.Join.Rules).FirstOrDefault(memberRules => memberRules != default);
             var expected = GetExpectedQuorum(groupMembers.Key.Group, rules, nodes, view);
-            var isOpenAndDenied = expected is null && groupMembers.All(member => member.ReportedQuorum == false);
-            GroupQuorumRule? openRule = isOpenAndDenied ? rules.Quorum : null;
             var usesDynamicVoting = rules.Quorum == GroupQuorumRule.LastView;
             IsExercised |= expected is not null || usesDynamicVoting;
 
-            // If the state is open, expect "has quorum", so that the opposite becomes a difference and needs an
-            // exemption. But the group may have no quorum rule at all. So if it does not use dynamic voting and no
-            // member has received a state, keep null, which expects that none is sent.
+            // An open state allows "has no quorum" only by an exemption, which depends on the group's rule.
+            var isOpenAndDenied = expected is null && groupMembers.All(member => member.ReportedQuorum == false);
+            GroupQuorumRule? openRule = isOpenAndDenied ? rules.Quorum : null;
+
+            // So if the state is open, expect "has quorum", which makes the opposite a difference. The exception is a
+            // group that seems to have no quorum rule: it does not use dynamic voting, and no member has received a
+            // state. There `expected` stays null, which from here on means that no state may be sent.
             var mustReceiveState = usesDynamicVoting || groupMembers.Any(member => member.ReportedQuorum is not null);
             if (mustReceiveState) expected ??= true;
             if (groupMembers.FirstOrDefault(member => member.ReportedQuorum != expected) is not { } mismatched)
@@ -130,6 +134,7 @@ internal sealed class GroupQuorumChecker(IExactTruth truth) : IChecker
             GroupQuorumRule.Cluster => isQuorate,
             GroupQuorumRule.Majority => VoteMajority.CountVoteMargin(nodes, truth.Nodes, truth.VotesOf(view)) > 0,
             GroupQuorumRule.LastView => _primaries.GetExpectedQuorum(group, nodes),
+            // The group lists its own sets of nodes, and any complete set gives quorum.
             GroupQuorumRule.Sets => rules.Own?.Sets.Any(nodes.Contains) == true,
             _ => null,
         };
@@ -144,7 +149,8 @@ internal sealed class GroupQuorumChecker(IExactTruth truth) : IChecker
         // which is needed if the fault has broken a connection.
         var recoveryTicks = Math.Max(RecoveryInJoinIntervals * join.Ticks, 2 * token.Ticks + consensus.Ticks);
 
-        // The last time, up to the start of the difference, at which some member had a fault.
+        // The last time, up to the start of the difference, at which some member had a fault. WellSince is the time
+        // since which a node has been healthy and well connected, or null if it is not.
         var lastFaultAt = view.Members.Max(member => Math.Min(since, truth.WellSince(member.Node) ?? since));
         return truth.Now - lastFaultAt > recoveryTicks + TimeoutInJoinIntervals * join.Ticks;
     }

@@ -83,6 +83,7 @@ internal sealed class PrimaryHistory(IExactTruth truth)
     /// </summary>
     private bool MustFormPrimary(string group, NodeSet nodes)
     {
+        // A node's disk is replaced when it is wiped, and the node then forgets all primaries and attempts.
         // An intact node still has its first disk, so it has forgotten nothing. A remembering node still has the disk
         // on which it last saw a primary formed.
         var highestKnownNumber = 0UL;
@@ -99,7 +100,7 @@ internal sealed class PrimaryHistory(IExactTruth truth)
         }
 
         var voters = truth.Cluster.MemberNodes;
-        // If no primary is known, the first one needs a majority of the configured nodes.
+        // If these nodes know no primary, they must form the first, which needs a majority of the configured nodes.
         if (highestKnownNumber == 0)
         {
             // If all configured nodes are present, all of them count. Otherwise only the intact ones do.
@@ -107,6 +108,7 @@ internal sealed class PrimaryHistory(IExactTruth truth)
             if (!isNodeListUnchanged || !IsMajority(firstVoters, voters)) return false;
         }
 
+        // The attempts include the last known primary itself, because each primary is attempted before it is formed.
         var attempts = _attemptsByGroup.GetValueOrDefault(group) ?? [];
         return attempts
             .Where(attempt => attempt.Number >= highestKnownNumber)

@@ -5,15 +5,20 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks L3 (operators-answered): every operator command is answered exactly once and within its timeout, and is
-/// executed only once, however often it is repeated with the same key. This class itself looks for repeated executions,
-/// and for elections without a winner (<see cref="VacantEntryChecker"/>).
+/// Checks the invariant L3 (operators-answered): every operator command is answered exactly once and within its
+/// timeout, and is executed only once, however often it is repeated with the same key.
 /// <para>
-/// The rest of L3 is detected elsewhere, and arrives through <c>WrongAnswer</c>. No resource starts against a completed
-/// command. Clients receive the true membership, and either every change of the replicated state or a notice that they
-/// have missed some. If the daemon that received a command ends, the client notices that its connection ends. While a
-/// daemon is not working, its time to answer is extended.
+/// This class itself looks for repeated executions, and uses <see cref="VacantEntryChecker"/> to find elections without
+/// a winner. The other parts of L3 are detected elsewhere, and this class only passes on their violation, which
+/// <c>ITruth.WrongAnswer</c> describes. Those parts are:
 /// </para>
+/// <list type="bullet">
+/// <item>A daemon answers in time. The time is extended while the daemon is not working.</item>
+/// <item>No resource starts against a completed command.</item>
+/// <item>Clients receive the true membership.</item>
+/// <item>Clients receive every change of the replicated state, or a notice that they have missed some.</item>
+/// <item>If the daemon that received a command ends, the client notices that its connection ends.</item>
+/// </list>
 /// </summary>
 internal sealed class CommandAnswerChecker(ITruth truth) : IChecker
 {
@@ -25,10 +30,13 @@ internal sealed class CommandAnswerChecker(ITruth truth) : IChecker
 
     private VacantEntryChecker? _vacantEntries;
 
+    /// <summary>The checker runs only after an event that has changed one of these aspects of the cluster.</summary>
     public Aspect Judges => Aspect.Operators | Aspect.Raised;
 
+    /// <summary>Whether the run has given this checker anything to check.</summary>
     public bool IsExercised => truth.HasRequests || _vacantEntries is { IsExercised: true };
 
+    /// <summary>Checks the current state, and describes a violation. Returns null if there is none.</summary>
     public string? Look()
     {
         // Only the simulator can check this part of the invariant. Other worlds report just the wrong answers.
@@ -40,6 +48,7 @@ internal sealed class CommandAnswerChecker(ITruth truth) : IChecker
         return truth.WrongAnswer ?? FindRepeatedCommand(simulator);
     }
 
+    /// <summary>Describes a client that still waits for an election to end; null if there is none.</summary>
     public string? Missing() => _vacantEntries?.FindUnservedClient();
 
     /// <summary>
@@ -51,15 +60,18 @@ internal sealed class CommandAnswerChecker(ITruth truth) : IChecker
         RecordConfirmations(simulator);
         for (var i = 0; i < simulator.NewlyRaised.Count; i++)
         {
-            // OrderTaken reports that a coordinator executes a command. Once is the command's key, and Epoch the packed
-            // id of the coordinator's view.
+            // OrderTaken reports that a coordinator executes a command.
             if (simulator.NewlyRaised[i].Raised is not OrderTaken execution) continue;
-            var isFromEarlierView = execution.Epoch < _lastViewByCommand.GetValueOrDefault(execution.Once);
-            if (simulator.OrdersDone.Contains(execution.Once)
-                && !MayRepeat(simulator.NewlyRaised[i].Node, isFromEarlierView))
+            var commandKey = execution.Once;
+            var packedViewId = execution.Epoch;
+            var isFromEarlierView = packedViewId < _lastViewByCommand.GetValueOrDefault(commandKey);
+            var wasConfirmedToClient = simulator.OrdersDone.Contains(commandKey);
+            if (wasConfirmedToClient && !MayRepeat(simulator.NewlyRaised[i].Node, isFromEarlierView))
                 return "an order is carried out again, although its client was told that it is done";
-            if (!_lastViewByCommand.ContainsKey(execution.Once)) _unconfirmed.Add(execution.Once);
-            if (!isFromEarlierView) _lastViewByCommand[execution.Once] = execution.Epoch;
+
+            var isFirstExecution = !_lastViewByCommand.ContainsKey(commandKey);
+            if (isFirstExecution) _unconfirmed.Add(commandKey);
+            if (!isFromEarlierView) _lastViewByCommand[commandKey] = packedViewId;
         }
 
         return null;

@@ -3,23 +3,32 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>A world that requests status snapshots from its nodes, and therefore owns the checker of L10.</summary>
+/// <summary>
+/// What a test environment provides to check invariant L10 (true conditions): the checker, and the true state of
+/// fencing. Only an environment that requests status snapshots from its nodes implements it.
+/// </summary>
 internal interface IConditionTruth
 {
     ConditionComparison Conditions { get; }
 
-    /// <summary>A running node has a fencing that has not succeeded yet.</summary>
+    /// <summary>Whether some running node has begun a fencing that has not succeeded yet.</summary>
     bool IsFencingPending { get; }
 
     bool IsFenceDeviceBusy { get; }
 }
 
 /// <summary>
-/// Checks invariant L10 (true conditions): evaluates each fact, for each node and resource, on both a node's status
-/// snapshot and the ground truth. The node's answer must equal the truth, or be unknown with bounds that contain the
-/// truth. A fact that changes between the request and the answer is skipped, because it has two correct values.
-/// A fact is a function that conditions can call, such as <c>failcount</c> or <c>stable</c>.
+/// Checks invariant L10 (true conditions): what a node's status says must agree with the ground truth.
 /// </summary>
+/// <remarks>
+/// A "fact" is a function that conditions can call, such as <c>failcount(n1, vip)</c> or <c>stable</c>.
+/// <list type="number">
+/// <item>When a status snapshot is requested, <see cref="ReadTruth"/> notes the true value of every fact.</item>
+/// <item>When the node answers, <see cref="Compare"/> evaluates every fact on the snapshot and on the ground truth. The
+/// node's value must equal the truth, or be unknown with bounds that contain the truth.</item>
+/// </list>
+/// A fact that changes between the request and the answer is skipped, because it has two correct values.
+/// </remarks>
 internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth world) : IChecker
 {
     private string? _violation;
@@ -28,6 +37,7 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth w
 
     public bool IsExercised { get; private set; }
 
+    /// <summary>Returns the first violation that was found, or null.</summary>
     public string? Look() => _violation;
 
     /// <summary>Returns the true value of each fact. Called at the moment of a request.</summary>
@@ -82,13 +92,14 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth w
         _ => reported.Equals(actual),
     };
 
+    /// <summary>Returns whether an exemption allows the node's answer to differ from the truth.</summary>
     private bool IsExcused(FactQuery query, NodeId queriedNode, ClusterSnapshot snapshot)
     {
         var members = snapshot.Details.View is { } view ? view.Nodes | view.Remotes : NodeSet.Of(queriedNode);
         // A fence device may still be working on a request that no node waits for any more.
         var hasAbandonedCall = world is { IsFenceDeviceBusy: true, IsFencingPending: false };
-        var answer = new StatusAnswer(
-            query.Name, query.Node, query.Resource, snapshot, truth.Nodes - members, hasAbandonedCall);
+        var absentNodes = truth.Nodes - members;
+        var answer = new StatusAnswer(query.Name, query.Node, query.Resource, snapshot, absentNodes, hasAbandonedCall);
         return StatusExemptions.Excuses(truth, answer);
     }
 
@@ -115,6 +126,7 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth w
     private object? Evaluate(Fact fact, Argument[] arguments)
     {
         var scope = new Scope(truth, LoopNode: default);
+        // CreateNode builds the node of an expression tree that calls the fact. It is unrelated to a cluster's nodes.
         return fact.CreateNode(arguments, "") switch
         {
             BooleanNode holds => holds.Holds(scope),
@@ -133,7 +145,7 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth w
     };
 
     /// <summary>One fact, applied to a particular node and resource.</summary>
-    /// <param name="Fact">The fact's index, which is the same in both lists of facts.</param>
+    /// <param name="Fact">The fact's index, which is the same in <c>LiveFacts</c> and <c>StatusFacts</c>.</param>
     /// <param name="Resource">The resource's index in the ground truth; negative for none.</param>
     private sealed record FactQuery(int Fact, string Name, NodeId? Node, int Resource, string Text)
     {

@@ -89,6 +89,7 @@ internal static class OperatorFeatures
     {
         // The draft lists the members first, then the remote nodes. The first member is not chosen here. If there are
         // only two members and they are not configured as a pair, the second must stay too.
+        // Index 2 is then that of the first remote node.
         var firstRemovableIndex = draft.Members.Length == 2 && !draft.IsPair ? 2 : 1;
         var node = draft.OneOf(draft.Nodes.AsSpan(firstRemovableIndex));
         if (draft.OneOf("by a file", "by commands", "by commands") == "by commands")

@@ -6,8 +6,10 @@ namespace Ocf.Scenarios;
 /// <summary>Declares the invariants, workloads and swarm features for operator commands.</summary>
 public static class OperatorsTestbed
 {
+    /// <summary>The workload of clients that watch for their node's leave.</summary>
     public static WorkloadKind LeaveWatchers { get; } = new("leave-watchers");
 
+    /// <summary>Invariant L3 (operators-answered): each operator command gets exactly one answer, in time.</summary>
     public static Promise Answered { get; } = new(
         "L3",
         "operators-answered",
@@ -25,6 +27,7 @@ public static class OperatorsTestbed
         ],
     };
 
+    /// <summary>Invariant L9 (true-dry-run): a command does what its dry run predicted.</summary>
     internal static Promise TrueDryRun { get; } = new(
         "L9",
         "true-dry-run",
@@ -34,9 +37,11 @@ public static class OperatorsTestbed
         + "forecast does not have.",
         static truth => (truth as IDryRunTruth)?.DryRuns)
     {
+        // Why the lab cannot judge this invariant. It holds only while nothing else disturbs the cluster ("calm").
         WhyUnknown = "no report shows whether the cluster was calm",
     };
 
+    /// <summary>Invariant L10 (true-conditions): in a settled cluster, <c>ocf query</c> is never wrong.</summary>
     internal static Promise TrueConditions { get; } = new(
         "L10",
         "true-conditions",
@@ -45,6 +50,7 @@ public static class OperatorsTestbed
         "A node has answered a condition wrongly. Look for what it takes as known and cannot know.",
         static truth => (truth as IConditionTruth)?.Conditions)
     {
+        // Why the lab cannot judge this invariant: it would compare the nodes' status with itself.
         WhyUnknown = "the lab takes some of its facts from the status",
         Exemptions =
         [
@@ -54,6 +60,7 @@ public static class OperatorsTestbed
         ],
     };
 
+    /// <summary>Everything that operator commands add to the testbed.</summary>
     public static TestbedSlice Slice { get; } = new("operators")
     {
         Features = OperatorFeatures.All,

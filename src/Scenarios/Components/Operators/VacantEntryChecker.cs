@@ -4,16 +4,22 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks L3 for elections: a healthy majority that has no node left to fence must give a vacant exclusive entry to a
-/// client that waits for it.
+/// Checks the part of invariant L3 (<c>operators-answered</c>) that demands that each election ends: a healthy majority
+/// that has no node left to fence must give a vacant entry to a client that waits for it.
 /// </summary>
+/// <remarks>
+/// An entry is a key that clients ask to hold: either exclusively, as in an election, or with a limited number of other
+/// holders, as the permits of a semaphore. It is vacant while it has fewer holders than it allows.
+/// </remarks>
 internal sealed class VacantEntryChecker(IExactTruth truth)
 {
     // By client: its node, and the key that it has asked to hold. Includes the clients that hold their key already.
     private readonly OrderedDictionary<object, (NodeId Node, string Key)> _candidates = [];
 
+    /// <summary>Whether any client has asked to hold an entry, so that the run has tested this check.</summary>
     public bool IsExercised { get; private set; }
 
+    /// <summary>Updates the candidates from the clients' requests since the last check.</summary>
     public void TrackCandidates()
     {
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
@@ -34,7 +40,7 @@ internal sealed class VacantEntryChecker(IExactTruth truth)
         }
     }
 
-    /// <summary>Describes a client that waits for an entry with a free place; null if there is none.</summary>
+    /// <summary>Describes a client that waits for a vacant entry; null if there is none.</summary>
     public string? FindUnservedClient()
     {
         foreach (var (node, key) in _candidates.Values)
@@ -44,6 +50,7 @@ internal sealed class VacantEntryChecker(IExactTruth truth)
         return null;
     }
 
+    /// <summary>Whether an exemption allows the cluster to leave a client on this node waiting.</summary>
     private bool IsExcused(NodeId node) => NoDeciderExemption.ExcusesVacancy(truth, node)
         || (truth.ViewOf(node) is { Nodes: var members }
             && (ClientOfDegradedNodeExemption.ExcusesVacancy(truth, members)

@@ -11,8 +11,10 @@ namespace Ocf.Scenarios;
 internal abstract class ClientChecker<T>(IProgramTruth truth) : IChecker
     where T : class
 {
+    // The key is an object that identifies the client within the run.
     private readonly OrderedDictionary<object, (NodeId Node, T Known)> _clients = [];
 
+    /// <summary>The checker runs whenever events are raised, because each request and answer is an event.</summary>
     public Aspect Judges => Aspect.Raised;
 
     public bool IsExercised { get; private set; }
@@ -20,18 +22,20 @@ internal abstract class ClientChecker<T>(IProgramTruth truth) : IChecker
     protected ClusterConfiguration Cluster => truth.Cluster;
 
     /// <summary>
-    /// Whether the answers that these clients await have no timeout and come only through the replicated state, so that
-    /// they need quorum.
+    /// Whether these clients get no answer while their node lacks quorum. That is so if their requests have no timeout,
+    /// and are answered only through the replicated state.
     /// </summary>
     protected virtual bool WaitsForQuorum => false;
 
     /// <summary>The clients that have not ended.</summary>
     protected IEnumerable<T> Clients => _clients.Values.Select(each => each.Known);
 
+    /// <summary>Checks the new requests and answers of the clients. Describes a violation, or returns null.</summary>
     public string? Look()
     {
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
         {
+            // A ProgramTalked event records one request or answer of a client.
             if (truth.NewlyRaised[i] is not (var node, ProgramTalked(var client, var message))) continue;
             if (message is null)
             {
@@ -51,6 +55,7 @@ internal abstract class ClientChecker<T>(IProgramTruth truth) : IChecker
         return null;
     }
 
+    /// <summary>Describes an answer for which a client still waits after the last fault, or returns null.</summary>
     public string? Missing()
     {
         foreach (var (node, state) in _clients.Values)

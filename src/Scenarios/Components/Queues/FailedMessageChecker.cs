@@ -3,10 +3,14 @@ using Ocf.Groups;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks the part of S12 about messages that leave a queue unfinished: each gets exactly its allowed number of
-/// attempts, and none is delivered after its removal. Messages are identified by their text, and by their number once a
-/// client has seen it.
+/// Checks the part of invariant S12 (queue-delivery) about messages that leave a queue unfinished: each gets exactly
+/// its allowed number of attempts, and none is delivered after its removal.
 /// </summary>
+/// <remarks>
+/// An attempt is one delivery to a worker. A message that has used up its attempts is marked as failed. An operator can
+/// then edit the queue in two ways: a retry grants the message all its attempts again, and a removal deletes it.
+/// Messages are identified by their text when they are put, and by their number once a client has seen that number.
+/// </remarks>
 internal sealed class FailedMessageChecker
 {
     private readonly Dictionary<string, ulong> _attemptLimitByText = [];
@@ -30,6 +34,7 @@ internal sealed class FailedMessageChecker
         else _unlimitedTexts.Add(put.Text);
     }
 
+    /// <summary>Records that an operator has asked for a retry (<c>edit.Retries</c> is true) or a removal.</summary>
     public void OnEditRequested(EditQueue edit)
     {
         if (edit.Retries) _retryCountByNumber[edit.Number] = _retryCountByNumber.GetValueOrDefault(edit.Number) + 1;
@@ -57,13 +62,16 @@ internal sealed class FailedMessageChecker
         if (token > _removalRevisionByNumber.GetValueOrDefault(number, ulong.MaxValue))
             return $"gets the removed message {number}";
         if (_unlimitedTexts.Contains(text)) return null;
-        // A message from PutInQueue has no recorded limit. Its default limit applies only at protocol level 4, so the
-        // message may fail at that limit but need not.
+        // A message that was put with a plain PutInQueue has no recorded limit. Its default limit applies only at
+        // protocol level 4, so the message may fail after AttemptsBeforeBackoff attempts, but need not.
         var hasLimit = _attemptLimitByText.TryGetValue(text, out var limit);
         // Each retry by an operator grants the limit anew, so every multiple of the limit may be the last attempt.
         var mayBeLastAttempt = hasLimit ? attempt % limit == 0 : attempt >= QueuedEntry.AttemptsBeforeBackoff;
         if (mayBeLastAttempt) _possiblyFailedNumbers.Add(number);
-        return hasLimit && attempt > limit * (1 + _retryCountByNumber.GetValueOrDefault(number))
+        if (!hasLimit) return null;
+
+        var allowedAttempts = limit * (1 + _retryCountByNumber.GetValueOrDefault(number));
+        return attempt > allowedAttempts
             ? $"gets attempt {attempt} at message {number}, whose limit is {limit}"
             : null;
     }
@@ -87,6 +95,7 @@ internal sealed class FailedMessageChecker
 
             if (!_attemptLimitByText.TryGetValue(text, out var limit)) return $"lists '{text}', which was not put";
             if (!hasFailed) continue;
+            // A failed message has used up its limit once, and once more for each retry.
             if (attempts == 0 || attempts % limit != 0)
                 return $"lists message {number} as failed after {attempts} attempts, and its limit is {limit}";
             _possiblyFailedNumbers.Add(number);

@@ -4,9 +4,9 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks S12: each attempt at a message goes to one worker, only the latest attempt can finish the message, and no
-/// worker waits while a message is available. The checker relies on clients giving each message a unique text, and
-/// having one open request at a time.
+/// Checks invariant S12 (queue-delivery): each attempt (one delivery of a message) goes to one worker, only the latest
+/// attempt can finish the message, and no worker waits while a message is available. The checker relies on clients
+/// giving each message a unique text, and having one open request at a time.
 /// </summary>
 internal sealed class QueueDeliveryChecker(IProgramTruth truth) : ClientChecker<QueueDeliveryChecker.User>(truth)
 {
@@ -55,10 +55,13 @@ internal sealed class QueueDeliveryChecker(IProgramTruth truth) : ClientChecker<
         return availableMessages.FirstOrDefault();
     }
 
+    /// <summary>
+    /// Records a request or answer of a client. Returns null, or a violation as a phrase whose subject is the client.
+    /// </summary>
     protected override string? CheckMessage(User client, Message exchanged)
     {
-        // The message is either a new request, which becomes the open one, or the answer to the open request. The
-        // answer to a put carries the number of the queued message.
+        // The exchanged message is either a new request, which becomes the open one, or the answer to the open request.
+        // StateChanged answers a put or an edit, and for a put it carries the number of the queued message.
         var openRequest = client.OpenRequest;
         client.OpenRequest = exchanged as ClientRequest;
         switch (exchanged)
@@ -95,6 +98,7 @@ internal sealed class QueueDeliveryChecker(IProgramTruth truth) : ClientChecker<
             case QueueListed listed:
                 return _failureChecker.Check(listed);
             case TakeFromQueue:
+                // The worker asks for its next message, and QueuedMessage is the answer.
                 client.CurrentMessage = null;
                 return null;
             case QueuedMessage message:
@@ -106,7 +110,8 @@ internal sealed class QueueDeliveryChecker(IProgramTruth truth) : ClientChecker<
             case QueueTold when openRequest is FinishInQueue && client.CurrentMessage is { } message:
                 // The queue has confirmed the finish.
                 var isFirstFinish = _finishedNumbers.Add(message.Number);
-                return isFirstFinish && _highestAttemptByNumber[message.Number] == message.Attempt
+                var isValidFinish = isFirstFinish && _highestAttemptByNumber[message.Number] == message.Attempt;
+                return isValidFinish
                     ? null
                     : $"finishes message {message.Number}, which another worker has got after it";
             default:

@@ -5,10 +5,13 @@ namespace Ocf.Scenarios;
 /// <summary>Declares the workloads, invariant and coverage probe for queues and their workers.</summary>
 public static class QueuesTestbed
 {
+    /// <summary>The workload in which clients use queues normally.</summary>
     public static WorkloadKind Users { get; } = new("queues");
 
+    /// <summary>The workload in which workers fail on some messages.</summary>
     internal static WorkloadKind FailingQueues { get; } = new("failing-queues");
 
+    /// <summary>The invariant S12 (queue-delivery), which <see cref="QueueDeliveryChecker"/> checks.</summary>
     public static Promise Delivery { get; } = new(
         "S12",
         "queue-delivery",
@@ -19,12 +22,15 @@ public static class QueuesTestbed
         static truth => truth is IProgramTruth clientTruth ? new QueueDeliveryChecker(clientTruth) : null)
     {
         Exemptions = [ClientOfDegradedNodeExemption.Definition],
+        // Shown if the test environment runs no clients, so that the invariant cannot be checked.
         WhyUnknown = "this world plays no clients",
     };
 
+    /// <summary>Registers all of the above with the testbed. A probe counts how often runs reach a case.</summary>
     public static TestbedSlice Slice { get; } = new("queues")
     {
         Promises = [Delivery],
+        // ProgramTalked is raised for each request and response of a client.
         Observes = [typeof(ProgramTalked)],
         Workloads = [Users, FailingQueues],
         Probes =

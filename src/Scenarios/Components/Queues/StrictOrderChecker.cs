@@ -3,10 +3,12 @@ using Ocf.Groups;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks the part of S12 about strict order: no message queued behind a strict message is delivered before it.
+/// Checks the part of invariant S12 (queue-delivery) about strict order. A strict message is one that was put with
+/// <c>QueueOrder.Strict</c>. No message that is queued behind a strict message may be delivered before it.
 /// </summary>
 internal sealed class StrictOrderChecker
 {
+    // The texts of the strict messages. A message has no number yet when it is put, so its text identifies it.
     private readonly HashSet<string> _strictTexts = [];
     private readonly HashSet<ulong> _retried = [];
     private readonly List<(string Queue, QueuedMessage Message)> _deliveries = [];
@@ -26,9 +28,10 @@ internal sealed class StrictOrderChecker
     }
 
     /// <summary>
-    /// Checks a delivery against the earlier ones. It compares tokens, which give the order in the log, because a slow
-    /// node may deliver late.
+    /// Checks a delivery against the earlier ones. A slow node may deliver late, so the order of deliveries is taken
+    /// from their fencing tokens, which follow the order of the log.
     /// </summary>
+    /// <returns>A description of the violation, or null if there is none.</returns>
     public string? CheckDelivery(string queue, QueuedMessage message)
     {
         if (_strictTexts.Count == 0) return null;

@@ -4,12 +4,23 @@ using Ocf.Nodes;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks that any two views that their nodes consider quorate share at least one member. Any two majorities overlap,
-/// so the views need not be observed at the same instant. A two-node cluster cannot guarantee this and relies on
-/// fencing instead, so there at most one node may consider the other off. Some quorum rules, such as a witness, can
-/// pass quorum on to a disjoint view. That is allowed if <see cref="QuorumSuccessionChecker"/> finds a chain of
-/// overlapping quorate views between the two, because the earlier one is then merely outdated.
+/// Checks for split brain: any two views that their nodes consider quorate must share at least one member. Any two
+/// majorities overlap, so the views need not be observed at the same instant.
 /// </summary>
+/// <remarks>
+/// Two disjoint quorate views are allowed in these cases:
+/// <list type="number">
+/// <item>
+/// The views are the halves of a pair, that is, of a two-node cluster. Each half has quorum by design, and fencing
+/// decides which one acts. The check is then that the nodes do not both consider the other off.
+/// </item>
+/// <item>
+/// A quorum rule, such as a witness, has passed quorum on from one view to the other. If
+/// <see cref="QuorumSuccessionChecker"/> finds a chain of overlapping quorate views between the two, the earlier view
+/// is merely outdated.
+/// </item>
+/// </list>
+/// </remarks>
 internal sealed class DisjointPartitionsChecker(ITruth truth) : IChecker
 {
     private readonly QuorumSuccessionChecker _succession = new(truth);
@@ -18,6 +29,7 @@ internal sealed class DisjointPartitionsChecker(ITruth truth) : IChecker
 
     public bool IsExercised { get; private set; }
 
+    /// <summary>Returns a description of a violation, or null if the invariant holds.</summary>
     public string? Look()
     {
         if (_succession.Check() is { } violation) return violation;
@@ -37,11 +49,15 @@ internal sealed class DisjointPartitionsChecker(ITruth truth) : IChecker
         return null;
     }
 
-    /// <summary>Judges two nodes that both have quorum, in views without a common member.</summary>
+    /// <summary>
+    /// Judges two nodes that both have quorum, in views without a common member. Returns a description of the split
+    /// brain, or null if the case is allowed.
+    /// </summary>
     private string? CheckDisjointViews(NodeId left, View leftView, NodeId right, View rightView)
     {
         var isPair = AreHalvesOfPair(leftView, rightView) || AreHalvesOfPair(rightView, leftView);
         var isFencedPair = isPair && truth.Cluster.Properties is { FencingEnabled: true, StartupFencing: true };
+        // Only the simulator knows whom a node considers off. In the lab the call returns null, and notes the skip.
         if (isFencedPair
             && truth.GetSimulatorTruthOrSkip("that only one half of a pair takes the other for off") is { } simulator)
         {
@@ -50,6 +66,7 @@ internal sealed class DisjointPartitionsChecker(ITruth truth) : IChecker
                 + "other for off";
         }
 
+        // A pair that could not be judged by its fencing above may be exempt from the invariant.
         if (SplitPairExemption.Excuses(truth, isPair)) return null;
         if (_succession.AreConnected(leftView, rightView)) return null;
         return $"{truth.Cluster.NameOf(left)} is quorate with {truth.Cluster.NamesOf(leftView.Nodes)}, and "
@@ -65,15 +82,17 @@ internal sealed class DisjointPartitionsChecker(ITruth truth) : IChecker
             && !simulator.IsLetGo(node);
 
     /// <summary>
-    /// Returns whether the views are the two halves of a two-node cluster. This is judged by the revision of the
-    /// cluster file with which <paramref name="view"/> counts its votes, which may be outdated. Suppose that a pair has
-    /// grown, and that one of its nodes is still quorate alone. A majority of the larger cluster is not its other half.
+    /// Returns whether the views are the two halves of a two-node cluster, according to the revision of the cluster
+    /// file by which <paramref name="view"/> counts its votes. That revision may be outdated. For example, the pair n1
+    /// and n2 has grown by n3, but n1 is still quorate alone by the old revision. The view of n2 and n3 is then not the
+    /// other half of a pair.
     /// </summary>
     private bool AreHalvesOfPair(View view, View other)
     {
         var cluster =
             truth.GetSimulatorTruthOrSkip("the votes by which each view counts")?.VotesOf(view) ?? truth.Cluster;
-        // ExpectedWinners predicts which nodes get quorum. It is null unless the cluster has had zones or quorum rules.
+        // The predictor models the quorum rules, and knows whether two-node may be in effect. It exists only if the
+        // cluster has had zones or quorum rules. Without it, the configured two-node option decides.
         var predictor = truth.Exemptions.Quorums.ExpectedWinners;
         var mayBePair = predictor?.MayBeTwoNode ?? (cluster.Quorum.TwoNode || truth.Cluster.Quorum.TwoNode);
         if (!mayBePair) return false;

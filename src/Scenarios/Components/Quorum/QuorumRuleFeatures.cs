@@ -23,7 +23,8 @@ internal static class QuorumRuleFeatures
         "a last split", "successive losses",
     ];
 
-    // The algorithms of an arbiter are named as in Corosync: ffsplit is "fifty-fifty split", lms "last man standing".
+    // Each rule becomes a feature of the same name. The algorithms of an arbiter are named as in Corosync: ffsplit is
+    // "fifty-fifty split", and lms is "last man standing".
     private static readonly Rule[] Rules =
     [
         new("last-man-standing", OneIn: 5, DrawLastManStanding, [.. ZoneFeatures, "unequal votes", "a replaced disk"],
@@ -133,6 +134,7 @@ internal static class QuorumRuleFeatures
         var canBecomePair =
             draft.Members.Length == 2 && draft.Members.All(node => draft.GetNodeSetting(node, "votes") == "")
             && draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>().All(IsFitForPair);
+        // "{}" is an empty quorum section, which means a plain majority.
         var otherSection =
             draft.OneOf([.. Rules.Where(rule => rule.Fits(draft)).Select(rule => FormatQuorumSection(draft, rule))]);
         var nextQuorumSection = HasRule(draft)
@@ -256,6 +258,7 @@ internal static class QuorumRuleFeatures
             draft.AddStep($"at: {140 + i * gapSeconds}s, {draft.OneOf("power-off", "kill", "leave")}: {node}");
         if (draft.OneOf("stay", "stay", "return") == "stay") return;
         var endSecond = 140 + lost.Length * gapSeconds;
+        // The lost nodes are rebooted while they are cut off from the survivors, so they meet only each other.
         draft.AddStep($"at: {endSecond}s, for: 30s, {FormatPartition(draft, lost)}");
         draft.AddStep($"at: {endSecond}s, power-off: {FormatList(lost)}");
         draft.AddStep($"at: {endSecond + 1}s, power-on: all");

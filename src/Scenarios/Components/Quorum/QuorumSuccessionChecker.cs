@@ -5,14 +5,18 @@ using Ocf.Nodes;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks S3 for rules that can move quorum from one half of the cluster to the other. A frozen node may still believe
-/// in a view that is disjoint from the current winner, so this checks the whole history instead of one instant. In
-/// order of id, each quorate view must share a member with the next. That member has left the earlier view, and knows
-/// what was committed in it. Each new quorate view must also be entitled to quorum by some rule.
+/// Checks invariant S3 (<c>single-dc</c>: at most one partition has quorum) for the quorum rules that can move quorum
+/// from one half of the cluster to the other, such as a witness. A frozen node may still believe in an old quorate
+/// view, so one instant proves nothing. This class therefore checks the whole history of quorate views:
+/// <list type="number">
+/// <item>Some quorum rule must entitle each of these views to quorum.</item>
+/// <item>In order of id, each view must share a member with the next. The shared member has left the earlier view, and
+/// knows what was committed in it.</item>
+/// </list>
 /// </summary>
 /// <remarks>
-/// A recovery or a restore is an operator's way to begin a new history, which may break the chain. So may the loss of
-/// all disks that remember a view. Both need an exemption.
+/// The chain of shared members may break when an operator begins a new history by a recovery or a restore, or when all
+/// disks that remember a view are lost. Such a break is a violation unless an exemption covers it.
 /// </remarks>
 internal sealed class QuorumSuccessionChecker(ITruth truth)
 {
@@ -27,8 +31,8 @@ internal sealed class QuorumSuccessionChecker(ITruth truth)
     // By node: its last quorate view that was checked.
     private readonly View?[] _lastViewByNode = new View?[truth.Cluster.Nodes.Count];
 
-    // Whether the cluster may have got quorum without counting its zones: it has run below protocol level 4, or its
-    // founders have no majority when counted by zones. Only ZonesNotStoredExemption needs this.
+    // Whether the cluster may have got quorum without counting its zones. That is so if it has run at a protocol level
+    // that does not store zones, or if its first view has no majority by zones. It is passed to an exemption.
     private bool _wasFoundedWithoutZones;
 
     private QuorumHistory Quorums => truth.Exemptions.Quorums;
@@ -81,7 +85,10 @@ internal sealed class QuorumSuccessionChecker(ITruth truth)
         return gap is not null && !FoundedAnewExemption.Excuses(truth) ? gap : null;
     }
 
-    /// <summary>Whether quorum has passed from one of the two views to the other, through common members.</summary>
+    /// <summary>
+    /// Whether a chain of views with shared members connects the two views. A broken chain is accepted if the exemption
+    /// for a newly founded cluster applies.
+    /// </summary>
     public bool AreConnected(View first, View second)
     {
         if (!Quorums.HasQuorumRules) return false;
@@ -101,8 +108,10 @@ internal sealed class QuorumSuccessionChecker(ITruth truth)
     /// cluster reuses view ids.
     /// </summary>
     private int FindIndexInHistory(View view) =>
-        _views.FindLastIndex(each => each.Id == view.Id && each.Nodes == view.Nodes
-        && view.Nodes.Where(node => GetDiskNumber(each, node) != GetDiskNumber(view, node)).IsEmpty);
+        _views.FindLastIndex(each => each.Id == view.Id && each.Nodes == view.Nodes && HaveSameDisks(each, view));
+
+    private bool HaveSameDisks(View known, View view) =>
+        view.Nodes.Where(node => GetDiskNumber(known, node) != GetDiskNumber(view, node)).IsEmpty;
 
     /// <returns>The index at which the view was inserted; null if it was already known.</returns>
     private int? InsertIfNew(View view)
@@ -132,6 +141,7 @@ internal sealed class QuorumSuccessionChecker(ITruth truth)
     private bool IsForgettingExcused() => FoundedAnewExemption.Excuses(truth)
         || SurvivorGivenUpExemption.ExcusesForgottenView(truth) || ReplicatedStateLostExemption.Excuses(truth);
 
+    /// <summary>Returns which disk the node had in that view. The number grows when its disk is replaced.</summary>
     private int GetDiskNumber(View view, NodeId node) => truth.DiskOf(node, view.IncarnationOf(node));
 
     /// <summary>Returns a violation if the view at that index and the next one have no common member.</summary>
@@ -160,8 +170,8 @@ internal sealed class QuorumSuccessionChecker(ITruth truth)
         var voteMargin = VoteMajority.CompareToRest(view.Nodes, file);
         if (voteMargin > 0 || rules.TwoNode) return true;
 
-        // A quorum plug-in may break a tie; its preference is zero if it does not. With last-man-standing, the
-        // preference is instead added to the margin at the end of this method.
+        // A quorum plug-in may break a tie, for this view (positive) or against it (negative). With last-man-standing
+        // the tie depends on the electorate, so the plug-in is asked further below instead.
         if (rules.LastManStanding is null)
         {
             var plugInMargin = VoteMajority.GetPlugInTiePreference(view.Nodes, file.MemberNodes, file);
@@ -184,8 +194,9 @@ internal sealed class QuorumSuccessionChecker(ITruth truth)
                 grant => view.Nodes.Contains(grant.Members) && grant.View.Packed <= view.Id.Packed);
         }
 
-        // The checker does not know which electorate the members have stored, so it accepts the most favourable one:
-        // the members of any earlier view, or all configured members, together with the members of this view.
+        // Last-man-standing shrinks the electorate to the members of recent views. The checker does not know which
+        // electorate the members have stored, so it accepts the most favourable one. The candidates are the members of
+        // each earlier view and all configured members, each together with the members of this view.
         var earlierElectorates = _views.Take(index).Select(each => each.Nodes).Append(file.MemberNodes).ToList();
         if (rules.LastManStanding is not null)
             voteMargin =

@@ -1,8 +1,9 @@
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks the part of S3 that can be judged from the nodes' reports alone. <see cref="SingleQuorumChecker"/> checks all
-/// of S3.
+/// Checks invariant S3 (single-dc: at most one partition has quorum) as far as the nodes' own reports of their views
+/// allow. <see cref="SingleQuorumChecker"/> checks two more parts of S3, which need more than those reports. This
+/// checker only records that those parts were not checked, in the runs to which they apply.
 /// </summary>
 internal sealed class ReportedQuorumChecker(ITruth truth) : IChecker
 {
@@ -12,9 +13,11 @@ internal sealed class ReportedQuorumChecker(ITruth truth) : IChecker
 
     public bool IsExercised => _partitions.IsExercised;
 
+    /// <summary>Returns the text of a violation, or null if there is none.</summary>
     public string? Look()
     {
-        if (truth.Cluster.Quorum.Waits) truth.RecordUnjudged("that a node which has started waits for all");
+        var usesWaitForAll = truth.Cluster.Quorum.Waits;
+        if (usesWaitForAll) truth.RecordUnjudged("that a node which has started waits for all");
         var nodesWithoutQuorum = truth.Nodes.Where(node => truth.ViewOf(node) is not null && !truth.Quorate(node));
         if (!nodesWithoutQuorum.IsEmpty && truth.ResourceCount > 0)
             truth.RecordUnjudged("that a node without quorum starts nothing");

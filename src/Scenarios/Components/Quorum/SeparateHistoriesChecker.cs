@@ -3,8 +3,9 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks S3 for two clusters with the same name: their stores must never share a quorate view, in which one log would
-/// replace the other. An exemption allows the second cluster to be founded, but none allows the two to merge.
+/// Checks invariant S3 for two separately founded clusters with the same name. Their nodes must never share a quorate
+/// view, because one cluster's log would then replace the other's. An exemption allows the second cluster to be
+/// founded, but none allows the two to merge.
 /// </summary>
 internal sealed class SeparateHistoriesChecker(IServiceTruth truth)
 {
@@ -13,6 +14,7 @@ internal sealed class SeparateHistoriesChecker(IServiceTruth truth)
     private readonly (ulong Cluster, int Incarnation, long Since)[] _stores =
         new (ulong, int, long)[truth.Cluster.Nodes.Count];
 
+    /// <summary>Returns a description of a violation, or null if there is none.</summary>
     public string? Check()
     {
         var settledNodes = NodeSet.Empty;
@@ -41,14 +43,15 @@ internal sealed class SeparateHistoriesChecker(IServiceTruth truth)
     }
 
     /// <summary>
-    /// Returns whether the node's peers have had time to learn its cluster. A view may form from heartbeats that were
-    /// sent before the store knew its cluster.
+    /// Returns whether the node's peers have had time to learn which cluster its store belongs to. Until then a shared
+    /// view is no violation, because it may have formed from heartbeats that were sent without the cluster id.
     /// </summary>
     private bool IsKnownToPeers(NodeId node)
     {
         var timing = truth.GetTiming(node);
         if (truth.SoundSince(node) is not { } healthySince) return false;
         var elapsedTicks = truth.Now - Math.Max(healthySince, _stores[node.Index].Since);
+        // Allow a multiple of the time that forming a view takes.
         return elapsedTicks > (timing.Token + timing.Consensus).Ticks * SettlingTracker.DecisionWindowFactor;
     }
 }

@@ -5,19 +5,24 @@ using Ocf.Nodes;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks S3: at most one partition has quorum (<see cref="DisjointPartitionsChecker"/>), and a node without quorum
-/// starts nothing. A two-node cluster guarantees wait-for-all instead: a node that has just started is not quorate
-/// until it, or a member of its view, has seen every other node. It need not have seen nodes that are off, or that were
-/// fenced or left and have had no quorum since, because those must wait themselves.
+/// Checks invariant S3: at most one partition has quorum (<see cref="DisjointPartitionsChecker"/>), and a node without
+/// quorum starts nothing.
+/// <para>
+/// In a two-node cluster each node can be quorate alone, so wait-for-all is checked instead: a node that has just
+/// started must not be quorate until it has "seen all". That means that it, or a member of its view, has been in a
+/// view with every other node. Nodes that are off do not count, nor do "departed" nodes, which were fenced or left and
+/// have had no quorum since. Such nodes must themselves wait for all when they return.
+/// </para>
 /// </summary>
 internal sealed class SingleQuorumChecker(IServiceTruth truth) : IChecker
 {
-    // By node: the incarnation in which it has satisfied wait-for-all, because it or a member of its view has seen all
-    // other nodes. It is 0 if there is none, and is reset whenever the node has no view.
+    // By node: the incarnation in which it has seen all, as the simulator counts incarnations (truth.LifeOf). It is 0
+    // if there is none, and is reset whenever the node has no view.
     private readonly int[] _seenAllInIncarnation = new int[truth.Cluster.Nodes.Count];
 
-    // By node: the last incarnation that satisfied wait-for-all, and the first view in which it did. Unlike the field
-    // above, this outlasts a crash, because the node's peers may have inherited wait-for-all from it before the crash.
+    // By node: the last incarnation that has seen all, as views number incarnations, and the first view in which it
+    // had. Unlike the field above, this outlasts a crash: if n1 has seen all, forms a view with n2 and then crashes,
+    // n2 still counts as having seen all.
     private readonly (ulong Incarnation, ViewId Since)[] _lastSeenAll = new (ulong, ViewId)[truth.Cluster.Nodes.Count];
 
     // The nodes that were fenced or have left, and have had no quorum since.
@@ -45,7 +50,8 @@ internal sealed class SingleQuorumChecker(IServiceTruth truth) : IChecker
     {
         TrackWhoHasSeenAll();
         var hasWaitForAll = truth.Cluster.Quorum.Waits;
-        // A cluster that has had other quorum rules may have nodes that still run a file with wait-for-all.
+        // HasQuorumRules is true once the cluster has had zones, or a rule besides the majority and two-node. Some
+        // nodes may then still run an older cluster file that has wait-for-all.
         var mayNeedWaitForAll = hasWaitForAll || truth.Exemptions.Quorums.HasQuorumRules;
         if (mayNeedWaitForAll && FindWaitForAllViolation() is { } violation) return violation;
         if (_zoneStartChecker.Check() is { } zoneViolation) return zoneViolation;
@@ -105,6 +111,7 @@ internal sealed class SingleQuorumChecker(IServiceTruth truth) : IChecker
     {
         foreach (var node in truth.Cluster.AllNodes)
         {
+            // Only a quorate node that has not seen all in its current incarnation can violate the rule.
             if (!truth.Quorate(node) || _seenAllInIncarnation[node.Index] == truth.LifeOf(node)) continue;
             if (truth.ViewOf(node) is not { } view) continue;
             // A node that has not applied a change of the quorum options follows its old ones.
@@ -162,6 +169,7 @@ internal sealed class SingleQuorumChecker(IServiceTruth truth) : IChecker
         return false;
     }
 
+    /// <summary>Whether the member's incarnation in this view had seen all, in this view or an earlier one.</summary>
     private bool HadSeenAllBeforeView(NodeId member, View view)
     {
         var (incarnation, since) = _lastSeenAll[member.Index];

@@ -1,6 +1,11 @@
 namespace Ocf.Scenarios;
 
 /// <summary>The coverage probes for the outcomes of resource agent actions.</summary>
+/// <remarks>
+/// A <see cref="Probe"/> is a situation that test runs should reach. Its name begins with the component, here
+/// "instantiation", which calls the agents on a node. Within the names below, "a probe" has the glossary's meaning: a
+/// single monitor that finds whether a resource runs.
+/// </remarks>
 public static class AgentProbes
 {
     public static Probe StartSucceeded { get; } = new("instantiation: a start succeeded");
@@ -23,6 +28,7 @@ public static class AgentProbes
 
     public static Probe MigrationFailed { get; } = new("instantiation: a live migration failed");
 
+    /// <summary>An agent was notified about the other instances of its clone.</summary>
     public static Probe ToldOfPeers { get; } = new("instantiation: an agent was told of its peers");
 
     public static Probe Reloaded { get; } = new("instantiation: changed parameters were taken up");

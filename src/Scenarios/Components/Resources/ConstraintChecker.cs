@@ -6,17 +6,18 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks S17: no agent action begins in violation of the constraints in the cluster file, whoever requested it. L1
-/// checks the same constraints once the cluster is at rest. While a change propagates, only constraints that are in all
-/// recent revisions apply.
+/// Checks invariant S17 (constraints-hold): no agent action begins in violation of the constraints in the cluster file,
+/// whoever requested it. Invariant L1 (converges) checks the same constraints once the cluster is at rest. While a
+/// change of the file propagates, only constraints that are in all recent revisions apply.
 /// </summary>
 /// <remarks>
-/// Each <c>Find…</c> method returns the reason why an action is wrong, or null. An <see cref="ResourceInRole"/> is a
+/// Each <c>Find…</c> method returns the reason why an action is wrong, or null. A <see cref="ResourceInRole"/> is a
 /// resource in any role, or in the promoted one. In a dependency, <c>First</c> must run before <c>Then</c>. An action's
 /// <c>Order</c> is the coordinator's request for it.
 /// </remarks>
 internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
 {
+    // Excuses an action if the cluster could not yet know of the change that makes it wrong.
     private readonly UnseenChangeExemption _unseenChange = new(truth);
     private readonly LeftAloneExemption _leftAlone = new(truth);
     private readonly List<(ClusterConfiguration File, long ReplacedAt)> _replacedFiles = [];
@@ -31,8 +32,10 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
         .Append(_newestFile)
         .Concat(truth.Nodes.Select(GetFileAppliedOn));
 
+    /// <summary>Examines the actions that have just begun. Returns the first violation, or null.</summary>
     public string? Look()
     {
+        // Remember a replaced file for as long as nodes may still act on decisions that were made under it.
         if (!ReferenceEquals(_newestFile, truth.Cluster)) _replacedFiles.Add((_newestFile, truth.Now));
         _newestFile = truth.Cluster;
         if (_replacedFiles is [var oldest, ..] && !truth.Exemptions.Settling.IsRecent(oldest.ReplacedAt))
@@ -50,6 +53,7 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
         return null;
     }
 
+    /// <summary>Returns the revision of the cluster file that the node runs, or else the newest one.</summary>
     private ClusterConfiguration GetFileAppliedOn(NodeId node) =>
         truth.Revisions.ElementAtOrDefault(truth.ChangeOn(node)) ?? _newestFile;
 
@@ -117,10 +121,10 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
             var isOnlyInstance =
                 _newestFile.Resources[startedAction.Resource].CloneOptions is null && prerequisite.ActiveOn == thisNode;
             var dependent = dependency.Then.GetTruth(truth);
-            // A local dependency concerns this node. Any other concerns all nodes, if this is the only instance.
+            // Only losing the last instance breaks a dependency for all nodes. A local one breaks for this node alone.
             var nonLocalAffectedNodes = isOnlyInstance ? truth.Nodes : NodeSet.Empty;
             var affectedNodes = dependency.IsLocal ? thisNode : nonLocalAffectedNodes;
-            // An instance counts as demoted once its agent has recorded the demotion, even if the role continues.
+            // A dependent whose agent has noted a demotion, but not yet carried it out, no longer counts as promoted.
             var dependentNodes = (dependent.PresentOn - dependent.DemotedOnRecord) & affectedNodes;
             foreach (var node in dependentNodes)
             {
@@ -179,6 +183,7 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
         return null;
     }
 
+    /// <summary>Reports a start on a node from which every recent file bans the resource.</summary>
     private string? FindBan(StartedAction startedAction)
     {
         if (startedAction.Action == AgentAction.Promote) return null;

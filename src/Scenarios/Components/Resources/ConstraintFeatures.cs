@@ -3,6 +3,10 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// The swarm features that add resources which depend on each other, and routine operations and failures on them.
 /// </summary>
+/// <remarks>
+/// Each feature adds YAML to the draft of a generated scenario. <c>OneIn: 6</c> selects it for one in six of the drafts
+/// that it fits, and <c>draft.OneOf</c> picks one of its arguments at random.
+/// </remarks>
 internal static class ConstraintFeatures
 {
     private const string DrbdAgent = "ocf:linbit:drbd";
@@ -16,9 +20,11 @@ internal static class ConstraintFeatures
     public static IReadOnlyList<Feature> All { get; } =
     [
         StorageStack,
+        // The monitor exits with 9 (failed while promoted) or 1 (generic error).
         CreateStackFeature("a failed primary under its users", oneIn: 3, draft => draft.AddStep(
             "at: 3s..30s, fail-resource: {id: disk, node: primary(disk), action: monitor, count: 1, "
             + $"rc: {draft.OneOf("9", "1")}}}")),
+        // An instance is promoted or demoted outside the cluster's control.
         CreateStackFeature(
             "a role that changes by itself", oneIn: 3, draft => draft.AddStep("at: 3s..30s, by-hand: {id: disk, "
             + draft.OneOf("node: random, action: promote}", "node: primary(disk), action: demote}"))),
@@ -29,27 +35,14 @@ internal static class ConstraintFeatures
         {
             Excludes = UpgradeFeatures, Fits = draft => draft.GetSetting("properties", "fencing-enabled") != "false",
         },
-        new("replicas that promote themselves", OneIn: 24, draft =>
-        {
-            draft.Add(
-                "resources",
-                $"id: rogue, agent: '{draft.ChooseReplicaAgent(DrbdAgent)}', params: {{drbd_resource: r1}}, "
-                + $"monitor: 1s, "
-                + "clone: {promotable: true}");
-
-            // First move the primary role to the last node. Of two primaries with equal scores the first node wins, so
-            // without the move the rightful primary would always keep its role. The late variant lets the cluster come
-            // to rest first, because until then the invariant L5 accepts most demotions.
-            var (moveTime, promoteTime) = draft.OneOf("early", "late") == "early" ? ("2s", "3s..30s") : ("65s", "110s");
-            draft.AddStep($"at: {moveTime}, for: 3s, move: {{resource: rogue, to: {draft.Nodes[^1]}}}");
-            draft.AddStep($"at: {promoteTime}, by-hand: {{id: rogue, node: random, action: promote}}");
-        }),
+        new("replicas that promote themselves", OneIn: 24, AddSelfPromotingReplicas),
         new("a rename of a single resource", OneIn: 24, draft =>
         {
             draft.Add("resources", $"id: single, {ServiceKeys}, params: {{binfile: single}}");
             draft.AddStep("at: 3s..15s, reconfigure: {rename: single}");
         }) { Excludes = UpgradeFeatures },
         new("full nodes", OneIn: 20, AddFullNodes),
+        // A resource that must not run on the same node as the primary.
         CreateStackFeature("a rival of the promoted role", oneIn: 4, draft =>
         {
             draft.Add("resources", $"id: backup, {ServiceKeys}, params: {{binfile: backup}}");
@@ -82,6 +75,29 @@ internal static class ConstraintFeatures
         if (draft.OneOf("near", "far") == "near") draft.Add("constraints", "colocation: client with store");
     }
 
+    /// <summary>
+    /// Adds a replicated resource, one of whose instances is promoted outside the cluster's control. The cluster must
+    /// then demote that instance, and not the rightful primary.
+    /// </summary>
+    private static void AddSelfPromotingReplicas(ScenarioDraft draft)
+    {
+        draft.Add(
+            "resources",
+            $"id: rogue, agent: '{draft.ChooseReplicaAgent(DrbdAgent)}', params: {{drbd_resource: r1}}, "
+            + $"monitor: 1s, "
+            + "clone: {promotable: true}");
+
+        // The late variant lets the cluster come to rest first, because until then invariant L5
+        // (no-needless-demotion) accepts most demotions.
+        var (moveTime, promoteTime) = draft.OneOf("early", "late") == "early" ? ("2s", "3s..30s") : ("65s", "110s");
+
+        // First move the primary role to the last node. Of two primaries with equal scores the first node wins, so
+        // without the move the rightful primary would always keep its role, and nothing would be tested.
+        draft.AddStep($"at: {moveTime}, for: 3s, move: {{resource: rogue, to: {draft.Nodes[^1]}}}");
+        draft.AddStep($"at: {promoteTime}, by-hand: {{id: rogue, node: random, action: promote}}");
+    }
+
+    /// <summary>Renames, regroups or replaces a resource, possibly while an operator's command applies to it.</summary>
     private static void AddRename(ScenarioDraft draft)
     {
         var id = draft.OneOf("store", "store", "client", "disk");
@@ -92,14 +108,15 @@ internal static class ConstraintFeatures
         draft.AddStep($"at: 4s..15s, {draft.OneOf("", "for: 1s..20s, ")}reconfigure: {{{change}: {id}}}");
     }
 
+    /// <summary>Adds a resource that is moved outside the cluster's control while it is unmanaged.</summary>
     private static void AddMoveByHand(ScenarioDraft draft)
     {
         draft.Add("resources", $"id: handled, {ServiceKeys}, params: {{binfile: handled}}");
         var duration = draft.OneOf("3s", "2s..20s");
         draft.AddStep($"at: 3s, for: {duration}, {draft.OneOf("unmanage: handled", "maintenance: owner(handled)")}");
         draft.AddStep("at: 4s..5s, by-hand: {id: handled, node: random, action: move}");
-        // The fixed duration ends at 6 s. Stall the disk of the resource's new node just before, so that this node is
-        // the last to learn that the resource is managed again.
+        // With the fixed duration of 3 s, the resource is managed again at 6 s. Stall the disk of its new node just
+        // before, so that this node is the last to learn of that.
         if (duration == "3s") draft.AddStep("at: 5900ms, for: 1s, disk: {node: owner(handled), how: stall}");
     }
 

@@ -5,17 +5,22 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks L1: after the last fault, a core that should have quorum forms one view and runs every resource that can run.
-/// The core is the largest group of healthy, mutually connected nodes that has a majority or wins by a quorum rule
-/// (<see cref="QuorumOracle"/>). In a two-node cluster, one quorate node is enough. One degraded node may or may not
-/// stay in the view, and the others must continue either way. Running resources must have their configured parameters,
-/// and deleted ones must have stopped. <see cref="RunnableNodes"/> decides what can run, and
-/// <see cref="RecoveryExemptions"/> what is exempt.
+/// Checks the liveness invariant L1: after the last fault, the nodes that should have quorum form one view, and run
+/// exactly the resources that they should.
 /// </summary>
 /// <remarks>
-/// Each <c>Find…</c> method describes what is still wrong, or returns null. <c>GetSimulatorTruthOrSkip</c> returns null
-/// in the lab, where that part of the check is skipped. <c>CheckWithExemptions</c> runs a check on some nodes. If it
-/// fails, the nodes that the given exemptions cover are dropped, and the check is repeated on the rest.
+/// <list type="number">
+/// <item>
+/// Find the "core": the largest group of healthy, mutually connected nodes that has a majority or wins by a quorum rule
+/// (<see cref="QuorumOracle"/>). In a two-node cluster, one quorate node is enough.
+/// </item>
+/// <item>The core must form one view with quorum. One degraded node may or may not stay in that view.</item>
+/// <item>Every group that can run (<see cref="RunnableNodes"/>) must run.</item>
+/// <item>No instance may run that is deleted, has outdated parameters or breaks a constraint.</item>
+/// <item>Every plan must have finished.</item>
+/// </list>
+/// Each <c>Find…</c> method describes what is still wrong, or returns null. Some checks need facts that only the
+/// simulator has. In the lab, <c>GetSimulatorTruthOrSkip</c> returns null, and the check that it names is skipped.
 /// </remarks>
 internal sealed class ConvergenceChecker(ITruth truth) : IChecker
 {
@@ -29,15 +34,17 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
 
     public bool IsExercised { get; private set; }
 
+    /// <summary>Notes which nodes may hold a shutdown lock. Returns null, because L1 is only judged later.</summary>
     public string? Look()
     {
         if (!truth.Cluster.Properties.ShutdownLock) return null;
         var simulator = truth.GetSimulatorTruthOrSkip("which nodes hold a shutdown lock");
-        // Outside the simulator, nobody knows which nodes have left cleanly, so all of them count.
-        _mayHoldLock |= truth.Cluster.AllNodes.Where(node => simulator?.IsLetGo(node) != false);
+        // IsLetGo means that the node has left cleanly. The lab cannot know that, so there all nodes count.
+        _mayHoldLock |= truth.Cluster.AllNodes.Where(node => simulator is null || simulator.IsLetGo(node));
         return null;
     }
 
+    /// <summary>Describes what the cluster has yet to achieve after the last fault; null if it has converged.</summary>
     public string? Missing()
     {
         var problem = FindUnmetCondition(truth.Cluster.Groups);
@@ -45,6 +52,7 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
         return problem;
     }
 
+    /// <summary>Like <see cref="Missing"/>, but ignores what may take longer than the time waited so far.</summary>
     public string? Overdue(TimeSpan waited) => _deadlineExtension.FindOverdue(waited, FindUnmetCondition);
 
     /// <summary>
@@ -64,6 +72,7 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
     {
         if (!_coreFinder.IsQuorumPossible()) return null;
         var core = _coreFinder.Find();
+        // The core is clear if at most one node outside it is poorly connected to it. That node is the degraded one.
         if (!core.IsEmpty && _coreFinder.IsDegradedSetUnambiguous(core, out var degraded))
             return FindUnmetConditionOfCore(core, degraded, groups);
 
@@ -94,6 +103,8 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
         foreach (var node in core)
             if (!truth.Quorate(node))
                 return $"{truth.Cluster.NameOf(node)} does not take {truth.Cluster.NamesOf(core)} for quorate";
+
+        // The view and the quorum are in order, so check the resources. In maintenance mode the cluster manages none.
         if (truth.Cluster.Properties.MaintenanceMode) return null;
         var coordinator = truth.ViewOf(members.Lowest)?.Coordinator ?? members.Lowest;
         var simulator =
@@ -141,10 +152,14 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
     private string? FindInstanceThatShouldStop(ResourceGroup group, NodeSet core, RecoveryExemptions exemptions)
     {
         var nodes = core - truth.InMaintenance;
+        // CheckWithExemptions runs the check on the nodes. If the check fails, it drops the nodes that the exemptions
+        // cover, and repeats the check on the rest.
         var stopProblem = exemptions.CheckWithExemptions(
             nodes, exemptions.ForStop(group, nodes),
             nodesToCheck => FindUnwantedMember(group, nodesToCheck, core.Lowest));
         if (stopProblem is not null) return stopProblem;
+
+        // Now check the constraints. A "tied" stop is one that depends on the state of other groups.
         var simulator = truth.GetSimulatorTruthOrSkip("that nothing runs against a constraint", IsConstrained(group));
         if (simulator is null) return null;
         return exemptions.CheckWithExemptions(
@@ -166,6 +181,7 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
             var orphaned = truth.OrphanedOn(member.Index) & nodesToCheck;
             if (!orphaned.IsEmpty)
                 return $"{member.Id} is deleted, and still runs on {truth.Cluster.NamesOf(orphaned)}";
+            // The remaining checks apply only to a group that the configuration or an operator wants to run.
             if (!truth.IsWanted(group.Index)) return null;
             var outdated = truth.OutdatedOn(member.Index) & nodesToCheck;
             if (!outdated.IsEmpty)
@@ -174,6 +190,8 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
                 return $"{member.Id} runs, although its target-role is Stopped";
             if (group.StaysUnpromoted && truth.PromotedOn(member.Index).Overlaps(nodesToCheck))
                 return $"{member.Id} is promoted, although its target-role is Unpromoted";
+
+            // A group with a quorum-scope may run only in its zone, and only while that zone has quorum.
             if (!group.IsScoped || truth.ViewOf(viewNode) is not { } view) return null;
             var notAdmitted =
                 nodesToCheck - ZoneVotes.FindAllowedNodes(group, view.Nodes, isQuorate: true, truth.Cluster);

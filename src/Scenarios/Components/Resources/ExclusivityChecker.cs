@@ -28,12 +28,14 @@ internal sealed class ExclusivityChecker(ITruth truth) : IChecker
         var resource = truth.Cluster.Resources[index];
         var active = truth.ActiveOn(resource.Index);
         IsExercised |= !active.IsEmpty;
+        // An exemption may excuse an excess, such as an instance that an operator has started by hand.
         if (ExceedsLimit(active, resource.MaxActive, truth.Resource(index)))
             return Describe(resource.Id, "active", active);
         var promoted = truth.PromotedOn(resource.Index);
         if (ExceedsLimit(promoted, resource.MaxPromoted, truth.Promotion(index))
             && !SwitchoverWithoutStopExemption.Excuses(truth, resource, promoted))
             return Describe(resource.Id, "promoted", promoted);
+        // Only an instance of a globally unique clone has further limits.
         if (resource.Instance is not { Owner: var clone, Number: var number }) return null;
 
         // The instances of a globally unique clone are consecutive groups.

@@ -19,7 +19,8 @@ namespace Ocf.Scenarios;
 /// </remarks>
 public sealed class FailoverWatch(int nodes, int resources)
 {
-    // By node: the members of its quorate views in this incarnation that have not been confirmed off since.
+    // By node: every member that this node has seen in a quorate view since its daemon started, except the members
+    // that have been confirmed off since.
     private readonly NodeSet[] _knownMembers = new NodeSet[nodes];
 
     // By node: its fault, until the node is confirmed off; null if it has none.
@@ -35,9 +36,11 @@ public sealed class FailoverWatch(int nodes, int resources)
     // The result of FindLost at the last observation.
     private NodeSet _lost;
 
+    /// <summary>The duration of each completed failover.</summary>
     public IReadOnlyList<TimeSpan> Failovers => _failovers;
 
-    /// <param name="now">Since the run began.</param>
+    /// <summary>Updates the losses and recoveries from the cluster's state, and records finished failovers.</summary>
+    /// <param name="now">The time since the run began.</param>
     /// <param name="facts">The current state of the cluster.</param>
     /// <param name="troubledSince">
     /// Returns when a machine lost its power, its daemon or a connection, or froze; null while it has no such fault.
@@ -73,6 +76,7 @@ public sealed class FailoverWatch(int nodes, int resources)
         var lacksQuorum = facts.Nodes.Where(facts.Quorate).IsEmpty && !facts.Nodes.Where(facts.IsUp).IsEmpty;
         foreach (var node in facts.Nodes)
         {
+            // A fault that is not yet confirmed off counts only if it has cost the node's membership, or the quorum.
             var doesLossCount = _lost.Contains(node) || lacksQuorum;
             var loss = _recoveries[node.Index];
             if (loss is null && doesLossCount) loss = _losses[node.Index];
@@ -82,7 +86,10 @@ public sealed class FailoverWatch(int nodes, int resources)
         return count;
     }
 
-    /// <summary>Returns the nodes that were in a quorate node's view and no longer are.</summary>
+    /// <summary>
+    /// Adds the members of each quorate view to <c>_knownMembers</c>. Returns the nodes that were in a quorate node's
+    /// view and no longer are.
+    /// </summary>
     private NodeSet FindLost(IFacts facts)
     {
         var lost = NodeSet.Empty;

@@ -4,13 +4,21 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks the part of L1 about constraints. At rest, no resource runs on a node that it is banned from, apart from a
-/// resource that it is colocated with, beside one that it must avoid, or without one that it is ordered after.
+/// Checks the part of invariant L1 (converges) that concerns constraints. Once the cluster has settled, no resource may
+/// run:
+/// <list type="bullet">
+/// <item>on a node from which it is banned;</item>
+/// <item>apart from a resource with which it is colocated;</item>
+/// <item>on the same node as a resource that it must avoid;</item>
+/// <item>without a resource after which it is ordered.</item>
+/// </list>
 /// </summary>
 internal static class MisplacedGroupFinder
 {
     /// <summary>
-    /// Describes the first member of the group that breaks a constraint on one of the nodes; null if none does.
+    /// Describes the first resource of the group that breaks a constraint on one of the nodes; null if none does. The
+    /// cluster cannot move an unmanaged group, so a group is excused if it may be unmanaged, or if constraints join it
+    /// to a group that may be.
     /// </summary>
     public static string? Find(IServiceTruth truth, ResourceGroup group, NodeSet nodes)
     {
@@ -23,6 +31,7 @@ internal static class MisplacedGroupFinder
         return null;
     }
 
+    /// <summary>Returns a phrase that says which constraint the resource breaks on the node; null for none.</summary>
     private static string? DescribeBrokenConstraint(IServiceTruth truth, ResourceGroup group, int resource, NodeId node)
     {
         var cluster = truth.Cluster;
@@ -30,7 +39,8 @@ internal static class MisplacedGroupFinder
         if (NodeLocationRules.Forbids(cluster, group, node)) return "from which the file bans it";
         foreach (var (dependent, primary, isTogether) in constraints.ColocationsByResource[resource])
         {
-            // A colocation binds only its dependent, and only while that runs here in the colocation's role.
+            // A colocation says that the dependent must run with the primary (isTogether), or must avoid it. It binds
+            // only the dependent, and only while the dependent runs on this node in the role that the colocation names.
             if (dependent.Resource != resource || !IsPresentOnNode(dependent)) continue;
             if (IsPresentOnNode(primary) != isTogether)
                 return $"{(isTogether ? "apart from" : "beside its rival")} {primary.Describe(cluster)}";
@@ -43,7 +53,8 @@ internal static class MisplacedGroupFinder
                 return $"without {dependency.First.Describe(cluster)}";
         return null;
 
-        // An instance counts as demoted once its agent has recorded the demotion.
+        // An instance no longer counts as promoted once its agent has recorded a demotion, even if the agent has yet to
+        // carry it out.
         bool IsPresentOnNode(ResourceInRole resourceInRole) =>
             (resourceInRole.GetTruth(truth).PresentOn - resourceInRole.GetTruth(truth).DemotedOnRecord).Contains(node);
     }

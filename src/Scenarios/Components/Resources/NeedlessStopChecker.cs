@@ -6,9 +6,9 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks the part of L2 about resources: a healthy resource is not stopped or migrated without a recent cause. The
-/// cause may concern its node, the resource itself (<see cref="StopCauseTracker"/>), or another resource that affects
-/// its placement.
+/// Checks the part of invariant L2 (no-needless-fencing) about resources: a healthy resource is not stopped or migrated
+/// without a recent cause. The cause may concern its node, the resource itself (<see cref="StopCauseTracker"/>), or
+/// another resource that affects its placement.
 /// </summary>
 /// <remarks>
 /// The most general cause is that a node has lost its quorum or storage, and must stop everything. So
@@ -37,10 +37,12 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
 
     private readonly RoundTripDetector _roundTrips = new(truth.Exemptions.Settling);
 
-    // How often WeighedPlacementExemption has been granted. CheckResource compares it before and after MayStop, to
-    // learn whether a stop needed that exemption.
+    // How often WeighedPlacementExemption has been granted. It excuses a move that follows from a sum of scores, but
+    // not a move there and back. CheckResource compares this count before and after MayStop, to learn whether a stop
+    // needed the exemption.
     private int _weighedExemptionCount;
 
+    /// <summary>Returns a description of the first needless stop or move, or null if there is none.</summary>
     public string? Check()
     {
         foreach (var node in truth.Cluster.MemberNodes)
@@ -64,6 +66,7 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
         _stopAllCauses.SetActive(mayStopAll);
         _quorumLossInDoubt.SetActive(inDoubt);
         _roundTrips.RecordChange(causes.ChangedAt);
+
         for (var i = 0; i < truth.ResourceCount; i++)
             if (CheckResource(truth.Cluster.Resources[i]) is { } violation) return violation;
         return null;
@@ -154,6 +157,7 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
     private bool HadReasonToMove(ResourceGroup group) => causes.MayHaveMoved(group)
         || !causes.GetGroupTracker(group).RecentLocations.Where(node => causes.HasStopCause(group, node)).IsEmpty;
 
+    /// <summary>Returns the nodes that have long been sound and well connected, and were not allowed to leave.</summary>
     private NodeSet FindHealthyNodes()
     {
         var healthyNodes = NodeSet.Empty;
@@ -163,6 +167,7 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
         return healthyNodes;
     }
 
+    /// <summary>Whether the node's incarnation (<c>LifeOf</c>) differs from the last one that had quorum.</summary>
     private bool HasRestarted(NodeId node) => _quorateIncarnation[node.Index] != truth.LifeOf(node);
 
     private int GetCurrentDisk(NodeId node) => truth.DiskOf(node, (ulong)truth.LifeOf(node));
@@ -198,12 +203,16 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
     private bool MayLoseQuorum(NodeId node, NodeSet healthyNodes)
     {
         var quorums = truth.Exemptions.Quorums;
-        // ExpectedWinners predicts quorum under zones or rules such as a witness. It is null without them.
+        // ExpectedWinners predicts which nodes get quorum under zones or rules such as a witness, and is null without
+        // them. A predicted survivor that was not allowed to leave may lose quorum only by being fenced.
         if (quorums.ExpectedWinners is { } winners)
         {
             var survivors = winners.Survivors.Where(each => !truth.IsLetGo(each));
             if (survivors.Contains(node) && winners.MustGetQuorum(survivors)) return IsBeingFenced(node);
         }
+
+        // Otherwise the node must keep quorum only if it is healthy, the healthy nodes whose votes count are a
+        // majority, and no rule denies them quorum.
         var nodesWithCountedVote = healthyNodes.Where(each => GetCurrentDisk(each) == _countedDisk[each.Index]);
         if (!healthyNodes.Contains(node) || !VoteMajority.IsHeldBy(nodesWithCountedVote, truth.Cluster)) return true;
         var mayLoseByRule = quorums.ExpectedWinners?.MustGetQuorum(nodesWithCountedVote) == false;

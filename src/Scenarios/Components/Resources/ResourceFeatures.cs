@@ -3,26 +3,34 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>The swarm features that add resources, constraints and policies to the generated cluster.</summary>
+/// <remarks>
+/// A feature edits the draft of a generated scenario: it adds YAML entries to the cluster file, and steps to the run.
+/// It is applied to one in <c>OneIn</c> of the drafts that pass its <c>Fits</c> test, and never together with a feature
+/// that its <c>Excludes</c> names. <c>draft.OneOf</c> picks at random, so a repeated argument is more likely. In a
+/// step, <c>5s..35s</c> is a random time in that range, and <c>for</c> undoes the step after that time.
+/// </remarks>
 internal static class ResourceFeatures
 {
     private const string DummyAgent = "agent: 'ocf:heartbeat:Dummy'";
     private const string StatefulAgent = "agent: 'ocf:heartbeat:Stateful'";
 
     /// <summary>
-    /// The features that cannot be combined with PostgreSQL. Storage fencing by reservations would leave a primary
-    /// running on its own copy of the data, which S1 rightly reports.
+    /// The features that cannot be combined with PostgreSQL. For example, storage fencing by reservations would leave a
+    /// primary running on its own copy of the data, which violates the invariant S1 (no-split-brain).
     /// </summary>
     private static readonly string[] NotWithPostgreSql =
         ["an upgrade", "an upgrade by clean restarts", "storage fencing"];
 
     public static IReadOnlyList<Feature> All { get; } =
     [
+        // A trait adds nothing. It only names, for the coverage report, what the generated cluster may have already.
         Feature.CreateTrait("resource groups", cluster => cluster.Groups.Any(each => each.Members.Count > 1)),
         Feature.CreateTrait("clones", cluster => cluster.Groups.Any(each => each.CloneOptions is not null)),
         Feature.CreateTrait("unique clones", cluster => cluster.Groups.Any(each => each.Instance is not null)),
         Feature.CreateTrait("live migration", cluster => cluster.Resources.Any(each => each.AllowsMigration)),
         Feature.CreateTrait("colocations", cluster => cluster.Colocations.Count > 0),
         Feature.CreateTrait("orders", cluster => cluster.Orders.Count > 0),
+
         new("a database", OneIn: 2, AddDatabase),
         new("a ticket", OneIn: 5, draft =>
         {
@@ -67,6 +75,7 @@ internal static class ResourceFeatures
         new("an opt-in cluster", OneIn: 30, draft =>
         {
             draft.SetProperty("symmetric-cluster", "false");
+            // Now a resource runs only where a constraint allows it. g1 is the first generated resource group.
             draft.Add("constraints", $"location: g1 on {draft.OneOf(draft.Nodes)}, score: 0");
         }),
         new("a cluster at rest", OneIn: 50, draft =>
@@ -92,6 +101,7 @@ internal static class ResourceFeatures
         },
         new("procedures of a database", OneIn: 2, AddDatabaseProcedures)
         {
+            // "pg" is the id of the database that AddPostgreSql adds.
             Fits = draft => GetResourcesWithPrimary(draft).Contains("pg"),
             Excludes = NotWithPostgreSql,
         },
@@ -123,8 +133,8 @@ internal static class ResourceFeatures
     }
 
     /// <summary>
-    /// Forces the promotion of a copy that may lack writes. All members but the first go on standby, so that the first
-    /// copy continues alone. It is on standby itself when the others return, and then the last member is promoted.
+    /// Forces the promotion of a copy that may lack writes. With n1, n2 and n3: first n2 and n3 go on standby, so that
+    /// n1 continues alone. Then n1 goes on standby too, n2 and n3 return, and n3 is promoted by force.
     /// </summary>
     private static void AddForcedPromotion(ScenarioDraft draft)
     {
@@ -165,6 +175,7 @@ internal static class ResourceFeatures
         draft.AddStep($"at: 10s..30s, for: 100ms..10s, {ban}");
     }
 
+    /// <summary>Adds a promotable clone "db" and, half of the time, an IP address that follows its primary.</summary>
     private static void AddDatabase(ScenarioDraft draft)
     {
         // Without replication all instances have the same promotion score, so that any other score decides.
@@ -187,6 +198,10 @@ internal static class ResourceFeatures
     private static string ChooseAddressAgent(ScenarioDraft draft) =>
         draft.CutsStorage ? DummyAgent : "agent: 'ocf:heartbeat:IPaddr2'";
 
+    /// <summary>
+    /// Adds a database "pg" that Ocf's own PostgreSQL agent manages, and a step that makes its primary fail or move. In
+    /// half of the runs, an IP address follows the primary.
+    /// </summary>
     private static void AddPostgreSql(ScenarioDraft draft)
     {
         var mode = draft.OneOf("sync", "sync", draft.Members.Length > 2 ? "strict" : "sync", "async, max_lag: 256kB");
@@ -218,6 +233,7 @@ internal static class ResourceFeatures
         draft.AddStep("at: 5s..25s, for: 2s..10s, ban: {resource: hadr, node: primary(hadr)}");
     }
 
+    /// <summary>Adds a resource whose placement depends on a node attribute, and a step that sets it.</summary>
     private static void AddAttributes(ScenarioDraft draft)
     {
         draft.Add("resources", $"id: ruled, {DummyAgent}");

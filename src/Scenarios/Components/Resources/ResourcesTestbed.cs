@@ -6,6 +6,10 @@ namespace Ocf.Scenarios;
 /// <summary>Declares the invariants, metrics and facts about which resources run where.</summary>
 public static class ResourcesTestbed
 {
+    /// <summary>
+    /// Invariant S1. A <see cref="Promise"/> is an invariant. Its arguments are the id, the name, the kind, what it
+    /// demands, the advice that is shown after a violation, and the factory of its checker.
+    /// </summary>
     public static Promise Exclusive { get; } = new(
         "S1",
         "no-split-brain",
@@ -25,6 +29,7 @@ public static class ResourcesTestbed
         "no action breaks a mandatory order, colocation, ban or capacity",
         "A resource was started before what it needs, or stopped under what needs it. Look at who ordered the action, "
         + "and at what that node knew of the other resource.",
+        // Only the simulator has the facts for this check. Elsewhere the report shows WhyUnknown.
         static truth => truth is IServiceTruth exact ? new ConstraintChecker(exact) : null)
     {
         Exemptions =
@@ -64,6 +69,10 @@ public static class ResourcesTestbed
         "confirmed off and every resource that ran when the fault came runs again",
         static truth => new FailoverMeter(truth));
 
+    /// <summary>
+    /// The total time for which each resource ran nowhere. The second function differs from the first only for a
+    /// resource that is still unavailable, for which it returns <c>OpenOutage.Duration</c>.
+    /// </summary>
     public static Metric UnavailableSeconds { get; } = Metric.ForOutages(
         "unavailable_seconds",
         "how long, in a whole run, a resource that had been active was active nowhere",
@@ -88,6 +97,7 @@ public static class ResourcesTestbed
                     : GetDowntimeMicroseconds(service, truth)),
         ]);
 
+    /// <summary>Registers everything above with the testbed.</summary>
     public static TestbedSlice Slice { get; } = new("resources")
     {
         Features = [.. ResourceFeatures.All, .. ConstraintFeatures.All],

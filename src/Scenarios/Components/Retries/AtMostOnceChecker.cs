@@ -3,8 +3,8 @@ using Ocf.Groups;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// A change whose client has stopped retrying. The client then reads the entries, and reports the result to the
-/// checkers with this record as the sender of the <c>ProgramTalked</c> event.
+/// A change whose client has stopped retrying. The client then reads the entries, and raises a <c>ProgramTalked</c>
+/// event that carries this record together with the result of the read.
 /// </summary>
 /// <param name="Key">
 /// The key of an entry that only this change writes, and that counts how often it took effect.
@@ -13,9 +13,10 @@ namespace Ocf.Scenarios;
 internal sealed record ConcludedChange(string Key, StateOutcome Outcome);
 
 /// <summary>
-/// Checks S13: a change takes effect exactly once if it was reported as done, never if it was refused, and at most once
-/// if its outcome is unknown. Each read also shows the entries of earlier changes, which a delayed attempt may have
-/// modified since.
+/// Checks invariant S13 (at-most-once): a change takes effect exactly once if it was reported as done, never if it was
+/// refused, and at most once if its outcome is unknown. Each change increments a counter in an entry of its own, so an
+/// entry that exists must have the value 1. Each read also shows the entries of earlier changes, which a delayed
+/// attempt may have modified since.
 /// </summary>
 internal sealed class AtMostOnceChecker(IProgramTruth truth) : IChecker
 {

@@ -34,6 +34,10 @@ internal static class RetriesTestbed
         ],
     };
 
+    /// <summary>
+    /// Creates a coverage probe that fires when a client retries a change whose first outcome is unknown, and gets the
+    /// given outcome. <c>ProgramTalked</c> holds the client and a message that it has sent or received.
+    /// </summary>
     private static Probe CreateRetryProbe(string name, StateOutcome outcome) => Probe.Of<ProgramTalked>(
         name,
         talked =>

@@ -4,9 +4,10 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks L6: without a new fault, fencing cuts a node's power or storage at most twice. The second time allows for a
-/// request that was in progress when the node came back. Each fault of another machine allows one more fencing, because
-/// that fault may make a coordinator forget what it has fenced. An agent failure on another node allows none.
+/// Checks invariant L6 (<c>no-fence-loop</c>): without a new fault, fencing cuts a node's power or storage at most
+/// twice. The second time allows for a request that was in progress when the node came back. Each fault of another
+/// machine allows one more fencing, because that fault may make a coordinator forget what it has fenced. An agent
+/// failure on another node allows none.
 /// </summary>
 internal sealed class FenceLoopChecker(IServiceTruth truth) : IChecker
 {
@@ -45,8 +46,9 @@ internal sealed class FenceLoopChecker(IServiceTruth truth) : IChecker
             IsExercised = true;
             ref var counts = ref _fencingCounts[node.Index];
             counts.All++;
-            if (counts.All > MaxFencings
-                && !UnconfirmedFencingExemption.Excuses(truth, counts.All - counts.Unconfirmed, MaxFencings))
+            if (counts.All <= MaxFencings) continue;
+            var confirmedCount = counts.All - counts.Unconfirmed;
+            if (!UnconfirmedFencingExemption.Excuses(truth, confirmedCount, MaxFencings))
                 return $"{truth.Cluster.NameOf(node)} is fenced {counts.All} times without a new fault";
         }
 
@@ -88,13 +90,14 @@ internal sealed class FenceLoopChecker(IServiceTruth truth) : IChecker
     }
 
     /// <summary>
-    /// Returns whether the entry shows that the target was really fenced, after its last fault. A watchdog reset is
-    /// recorded as the node's answer about itself.
+    /// Returns whether the entry shows that the target was really fenced, after its last fault.
     /// </summary>
     private bool ShowsEffectiveFencing(FencingEntry entry)
     {
         if (entry.Time <= truth.LastFaultAffecting(entry.Target)) return false;
         if (entry.Kind == FencingKind.Cut) return true;
+
+        // The log records a watchdog reset as an answer by the target itself, which then has no power.
         var isOwnAnswer = entry.Kind == FencingKind.Answered && entry.By == entry.Target;
         return isOwnAnswer && !truth.HasPower(entry.Target);
     }

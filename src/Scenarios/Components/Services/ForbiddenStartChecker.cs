@@ -10,8 +10,9 @@ namespace Ocf.Scenarios;
 /// was committed before the action was ordered.
 /// </summary>
 /// <remarks>
-/// A <see cref="Prohibition"/> is one such committed fact: a missing ticket, a ban or a disable. An action's order is
-/// the coordinator's request for it, with the coordinator's view at that time.
+/// A <see cref="Prohibition"/> is one such committed fact: a missing ticket, a ban or a disable. An action's
+/// <c>Order</c> is the coordinator's request for the action, with the coordinator's view at that time. Each
+/// <c>Exemption</c> class is a documented case in which a start despite a prohibition is tolerated.
 /// </remarks>
 internal sealed class ForbiddenStartChecker(IServiceTruth truth) : IChecker
 {
@@ -19,6 +20,7 @@ internal sealed class ForbiddenStartChecker(IServiceTruth truth) : IChecker
 
     public bool IsExercised => truth.HasProhibitions;
 
+    /// <summary>Describes the first forbidden action since the last check, or returns null if there is none.</summary>
     public string? Look()
     {
         for (var i = 0; i < truth.NewlyStartedActions.Count; i++)
@@ -40,6 +42,7 @@ internal sealed class ForbiddenStartChecker(IServiceTruth truth) : IChecker
         return null;
     }
 
+    /// <summary>Whether any exemption allows the action to ignore the prohibition.</summary>
     private bool IsExcused(ActionRequest order, Prohibition prohibition)
     {
         // A configured node was missing from the coordinator's view. In a pair without fencing, that node may have
@@ -51,10 +54,12 @@ internal sealed class ForbiddenStartChecker(IServiceTruth truth) : IChecker
             || IsExcusedByMissingState(order, prohibition);
     }
 
+    /// <summary>Whether the coordinator may not have known yet that the prohibition was committed.</summary>
     private bool IsExcusedByTiming(ActionRequest order, Prohibition prohibition) =>
         StaleDecisionExemption.ExcusesStart(truth, order, prohibition)
         || CommandInDoubtExemption.ExcusesStart(truth, prohibition);
 
+    /// <summary>Whether the coordinator's replicated state may lack the prohibition altogether.</summary>
     private bool IsExcusedByMissingState(ActionRequest order, Prohibition prohibition)
     {
         return SurvivorGivenUpExemption.Excuses(truth, prohibition.IsDiscardedByOperator)

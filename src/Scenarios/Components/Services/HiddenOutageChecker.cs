@@ -27,7 +27,8 @@ internal sealed class HiddenOutageChecker(IServiceTruth truth) : IPeriodicChecke
     public bool IsExercised { get; private set; }
 
     /// <summary>
-    /// Ends the recorded outage of a resource that is up again, because it may be up only between two polls.
+    /// Runs after each event, and clears the outage of each changed resource that is up again. <see cref="Poll"/> alone
+    /// could miss a resource that is up only between two polls. Always returns null, which means no violation.
     /// </summary>
     public string? Look()
     {
@@ -43,6 +44,7 @@ internal sealed class HiddenOutageChecker(IServiceTruth truth) : IPeriodicChecke
         return null;
     }
 
+    /// <summary>Tracks each resource's outage. Returns the text of the first violation, or null if none.</summary>
     public string? Poll()
     {
         NodeSet? nodesReportingOk = null;
@@ -71,7 +73,7 @@ internal sealed class HiddenOutageChecker(IServiceTruth truth) : IPeriodicChecke
     private string? CheckReportedHealth(NodeId node, Resource resource, long downSince, long noticeCutoff)
     {
         // A frozen node reports no status, and a node that has just resumed also needs time to notice. SoundSince is
-        // null while the node has a fault, which makes the comparison false.
+        // the time since which the node has had no fault. It is null during a fault, which makes the comparison false.
         var hasBeenRunningLongEnough = truth.SoundSince(node) <= noticeCutoff;
         if (!hasBeenRunningLongEnough) return null;
         var knowsResource = truth.FileOn(node).FindResource(resource.Id) >= 0;
@@ -83,6 +85,10 @@ internal sealed class HiddenOutageChecker(IServiceTruth truth) : IPeriodicChecke
             + $"{(truth.Now - downSince) / TimeSpan.TicksPerSecond} s";
     }
 
+    /// <summary>
+    /// Whether the resource runs nowhere or lacks a primary, although it should run at this site. An <c>enable</c>
+    /// command that is still pending does not count, because possibly no node knows of it.
+    /// </summary>
     private bool IsDown(ResourceGroup group, Resource resource) =>
         (truth.ActiveOn(resource.Index).IsEmpty || LacksPrimary(group, resource)) && truth.IsWanted(group.Index)
         && !truth.IsEnablePending(group.Index) && !IsAtOtherSite(group);
@@ -126,8 +132,11 @@ internal sealed class HiddenOutageChecker(IServiceTruth truth) : IPeriodicChecke
         var monitoring = resource.Watch;
         // Only a resource that has failed, died or migrated at some time may need a monitor to be found dead.
         if (truth.Resource(resource.Index).IsDisturbed)
-            time += monitoring.Monitors.Select(each => each.Interval).Append(resource.Monitor).Max() + monitoring.Jitter
-                + monitoring.HeartbeatTimeout + resource.MonitorTimeout;
+        {
+            var longestInterval = monitoring.Monitors.Select(each => each.Interval).Append(resource.Monitor).Max();
+            time += longestInterval + monitoring.Jitter + monitoring.HeartbeatTimeout + resource.MonitorTimeout;
+        }
+
         var longestTicketExpiry = truth.Configurations.SelectMany(each => each.ArbitratedTickets)
             .Where(each => GetTickets(group).Contains(each.Id))
             .Select(each => each.ReservationTime + each.RenewalFreq).DefaultIfEmpty().Max();

@@ -12,8 +12,8 @@ namespace Ocf.Scenarios;
 /// (no-needless-fencing).
 /// </summary>
 /// <remarks>
-/// Groups are "tied" if a chain of colocations and orders joins them. A list of tied groups begins with the primary's
-/// own group. A resource is "disturbed" if it has failed, died or migrated, or its agent has misbehaved.
+/// A primary may also have to move because of a group that is "related" to it, which means that a chain of colocations
+/// and orders joins the two. A list of related groups begins with the primary's own group.
 /// </remarks>
 internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
 {
@@ -35,15 +35,18 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
 
     public bool IsExercised { get; private set; }
 
+    /// <summary>Returns a description of a needless demotion that has just begun, or null if there is none.</summary>
     public string? Look()
     {
         _stopCauses.Update();
         var isolated = FindIsolatedNodes();
 
         // A node with a watchdog stops its resources in advance, if a member's pending leave would cost it the quorum.
+        // Such a node counts as isolated already. The remaining members are null if no such leave is pending.
         foreach (var node in truth.Cluster.AllNodes)
             if (_stopCauses.Nodes.FindRemainingMembers(node) is { } staying && !KeepsPlainMajority(staying, node))
                 isolated += node;
+
         for (var i = 0; i < _demotionCauses.Length; i++) UpdateCauses(i, isolated);
 
         for (var i = 0; i < truth.NewlyStartedActions.Count; i++)
@@ -60,6 +63,8 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
     {
         var promotion = truth.Promotion(resource);
         IsExercised |= !promotion.ActiveOn.IsEmpty;
+
+        // A new promotion on a node voids the causes that the node had before.
         for (var k = 0; k < promotion.Starting.Count; k++) _demotionCauses[resource].Forget(promotion.Starting[k].Node);
 
         // If there may be more primaries than allowed, each of them has a cause to be demoted. But if a recurring
@@ -92,7 +97,7 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
         foreach (var node in truth.Cluster.AllNodes)
         {
             ref var deadline = ref _rejoinDeadline[node.Index];
-            var hasMissedRejoinDeadline = truth.Now > deadline;
+            var hasMissedRejoinDeadline = truth.Now > deadline; // False if there is no deadline.
             if (hasMissedRejoinDeadline || !truth.HasStorage(node)) nodes += node;
             if (truth.Quorate(node))
             {
@@ -118,6 +123,7 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
         return nodes;
     }
 
+    /// <summary>Returns whether a demotion or stop hits a healthy primary that has no cause to leave.</summary>
     private bool IsNeedless(StartedAction startedAction)
     {
         var cluster = truth.Cluster;
@@ -125,13 +131,18 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
         var primariesWithoutCause =
             truth.PromotedOn(startedAction.Resource) - _demotionCauses[startedAction.Resource].ActiveOrRecent;
         if (!primariesWithoutCause.Contains(node)) return false;
+
+        // A group is a primary once its last member is promoted, and that member is demoted first. So only the action
+        // on the last member is judged.
         var group = cluster.Groups[cluster.FindGroupWith(cluster.Resources[startedAction.Resource].Id)];
-        // A group is a primary once its last member is promoted, and that member is demoted first.
         if (group.Members[^1].Index != startedAction.Resource) return false;
+
         // A member may die while the daemon is stopped. No action fails then, but the group is not healthy.
+        // "Disturbed" means that the member has failed, died or migrated, or that its agent has misbehaved.
         var hasDeadMember = group.Members.Any(each =>
             truth.Resource(each.Index) is { IsDisturbed: true } member && !member.ActiveOn.Contains(node));
         if (hasDeadMember) return false;
+
         var tiedGroups = RelatedGroups.Find(group, cluster);
         var hasCause = _stopCauses.Nodes.StorageUnverified.Contains(node)
             || _stopCauses.MayBeEvacuated(node)
@@ -153,6 +164,7 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
     private bool HasStuckFollower(List<ResourceGroup> tiedGroups, NodeId node)
     {
         var hasOtherNodeArrived = !(_stopCauses.Nodes.Arrived - node).IsEmpty;
+        // Skip the first group, which is the primary's own.
         return hasOtherNodeArrived && tiedGroups.Skip(1).Any(follower =>
             IsColocated(follower) && follower.Members.Any(member => IsKeptOffNode(follower, member)));
 
@@ -169,15 +181,17 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
     }
 
     /// <summary>
-    /// Returns whether the group has a cause to leave the node. If a group that is tied to the primary must leave, the
-    /// primary must leave too.
+    /// Returns whether the group has a cause to leave the node. If a group that is related to the primary must leave,
+    /// the primary must leave too.
     /// </summary>
     private bool HasCauseToLeave(ResourceGroup group, NodeId node)
     {
         var excludedByCommand = truth.OrderedOff(group.Index);
         var groupCauses = _stopCauses.GetGroupTracker(group);
+        // OutOfScope holds the nodes on which the group ran without the quorum that its quorum-scope requires.
         if ((excludedByCommand | groupCauses.FailedOn | groupCauses.OutOfScope).Contains(node)) return true;
         if (PrefersOtherNode(group, node) && _stopCauses.MayCauseMove) return true;
+        // A recent failure, death or migration of a member is also a cause, if a member must then stop everywhere.
         return groupCauses.IsDisturbed && group.Members.Any(MustBeStopped);
     }
 
@@ -191,7 +205,8 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
     private bool MustBeStopped(Resource resource)
     {
         var state = truth.Resource(resource.Index);
-        return state.IsHopeless || state.MostCopies > resource.MaxActive
-            || (resource.OnFail.Has(OnFail.Stop) && !state.FailedOn.IsEmpty);
+        var canRunNowhere = state.IsHopeless;
+        var hasRunOnTooManyNodes = state.MostCopies > resource.MaxActive;
+        return canRunNowhere || hasRunOnTooManyNodes || (resource.OnFail.Has(OnFail.Stop) && !state.FailedOn.IsEmpty);
     }
 }

@@ -36,11 +36,12 @@ internal static class RecoveryBound
     {
         var viewChangeTime = SettlingTracker.DecisionWindowFactor * (cluster.Timing.Token + cluster.Timing.Consensus);
         var witnessTimeout = cluster.Quorum.Witness?.Timeout ?? TimeSpan.Zero;
-        // A degraded node loses its resources only after it has been degraded for SickNodeHandover.
+        // A degraded node loses its resources only after it has been degraded for the time SickNodeHandover.
         var detectionTime = viewChangeTime + witnessTimeout + cluster.Properties.SickNodeHandover;
         // These delays give one side a head start when both sides of a split try to fence each other.
         var fencingDelays = cluster.Properties.PriorityFencingDelay + PairHeadStart.GetDefaultHeadStart(cluster);
-        // In the worst case, each of a node's fencing levels waits for its longest delay and then times out.
+        // A node's fencing levels (sets of devices) are tried in turn. In the worst case, each level waits for the
+        // longest delay of its devices, and then times out.
         var fencingTicksByNode = cluster.AllNodes.Select(node => cluster.LevelsOf(node).Sum(level =>
             (level.AttemptTimeout + level.Devices.Max(device => device.LongestDelay)).Ticks));
         return detectionTime + fencingDelays + new TimeSpan(fencingTicksByNode.Max());
@@ -63,6 +64,7 @@ internal static class RecoveryBound
         var agentModel = truth.Agents.Of(resource.Agent);
         AgentAction[] actions =
             [AgentAction.Monitor, AgentAction.Demote, AgentAction.Stop, AgentAction.Start, AgentAction.Promote];
+        // High is the upper end of the action's usual duration.
         var normalTicks = actions.Sum(action => agentModel.Of(action).High.Ticks);
         var allowedTime = new TimeSpan(2 * normalTicks);
         if (!truth.IsAgentBroken(resource.Index)) return allowedTime;

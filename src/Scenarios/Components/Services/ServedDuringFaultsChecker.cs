@@ -14,8 +14,8 @@ namespace Ocf.Scenarios;
 /// The bound counts from the latest of four times: the start of the outage, the last fault, the last poll at which the
 /// constraints kept the service from the survivors, and the last poll at which an exemption excused the outage.
 /// <para>
-/// A service consists of parts. A part is the first members of a resource group, which must run on one node in a given
-/// role.
+/// A service consists of parts. Each part is a prefix of a resource group: the group's first few resources, which must
+/// run on one node in a given role.
 /// </para>
 /// </remarks>
 internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodicChecker
@@ -36,6 +36,7 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
     // By service: when an exemption last excused an outage that had outlasted its bound.
     private readonly Dictionary<string, long> _excusedAt = [];
 
+    // This checker reacts to no event, and is only polled. So it names no aspect, and Look finds nothing.
     public Aspect Judges => Aspect.None;
 
     /// <summary>
@@ -48,12 +49,14 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
 
     public string? Look() => null;
 
+    /// <summary>Describes the first outage that has outlasted its bound; null if there is none.</summary>
     public string? Poll()
     {
         _faults.Update();
+        // The sets of survivors, of which one must keep the services running. Empty unless a survivable fault is on.
         var partitions = _faults.FindSurvivors();
         // The simulated operator may intervene before the bound, and end an outage that the cluster would not have
-        // ended.
+        // ended. InvariantServedByOperator is null until that operator steps in.
         var hasOperatorIntervened = truth.Exemptions.InvariantServedByOperator is not null;
         _hasNeededOperator |= _hadOutageAtLastPoll && hasOperatorIntervened;
         _hadOutageAtLastPoll = partitions.Count > 0 && FindOutages().Any();
@@ -82,7 +85,10 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
         return null;
     }
 
-    /// <summary>Keeps the run going until the service is back, or <see cref="Poll"/> has reported it.</summary>
+    /// <summary>
+    /// Describes an outage that the cluster must still end, or returns null. Such an outage keeps the run going until
+    /// the service is back, or until <see cref="Poll"/> has reported it.
+    /// </summary>
     public string? Missing()
     {
         _faults.Update();
@@ -90,8 +96,10 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
         if (_hasReportedViolation || partitions.Count == 0) return null;
         var winners = FindWinners(partitions);
         return FindOutages()
-            .Where(each => IsAllowedToRun(each.Service, partitions) && IsRecoveryRequired(each.Service, winners))
-            .Select(each => $"{each.Service.Id} serves no client").FirstOrDefault();
+            .Where(each => IsAllowedToRun(each.Service, partitions))
+            .Where(each => IsRecoveryRequired(each.Service, winners))
+            .Select(each => $"{each.Service.Id} serves no client")
+            .FirstOrDefault();
     }
 
     public string? Overdue(TimeSpan waited) => null;
@@ -160,6 +168,7 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
         var nodes = runnable.FindForGroup(part.Group);
         var lastMember = part.Group.Members[part.MemberCount - 1];
         var running = nodes & truth.ActiveOn(lastMember.Index);
+        // If no instance runs yet, the next step is a plain start, whatever role the part needs.
         if (part.Role == Role.Started || running.IsEmpty) return nodes;
         if (part.Role == Role.Unpromoted) return nodes - truth.PromotedOn(lastMember.Index);
 

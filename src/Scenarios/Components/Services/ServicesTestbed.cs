@@ -3,6 +3,10 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// Declares the invariants against wrong decisions that harm a service's users even though no resource ever runs twice.
 /// </summary>
+/// <remarks>
+/// The last argument of each <c>Promise</c> creates the invariant's checker. It returns null outside the simulator,
+/// where the nodes' reports are the only source of facts. <c>WhyUnknown</c> then explains why the verdict is unknown.
+/// </remarks>
 internal static class ServicesTestbed
 {
     public static Promise NoLostWrite { get; } = new(

@@ -4,14 +4,14 @@ using Ocf.Nodes;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Decides whether the architecture claims to survive the faults injected since the cluster was last fully healthy. It
-/// claims to survive faults of nodes if the other nodes have quorum, and a single network fault that leaves a quorum.
-/// Either may be combined with slow disks.
+/// Decides whether Ocf's design promises to survive the faults injected since the cluster was last ready for a fault,
+/// which means fully healthy for some time. The design promises to survive faults of nodes if the other nodes have
+/// quorum, and a single network fault that leaves a quorum. Either may be combined with slow disks.
 /// </summary>
 internal sealed class SurvivableFaultTracker(IServiceTruth truth)
 {
     /// <summary>
-    /// The number of tokens for which a cluster must have been fully healthy to count as ready for a fault.
+    /// How long a cluster must have been fully healthy to be ready for a fault, in multiples of the token timeout.
     /// </summary>
     private const int RequiredHealthyTokens = 3;
 
@@ -46,7 +46,9 @@ internal sealed class SurvivableFaultTracker(IServiceTruth truth)
             _healthySince = null;
         }
 
-        _healthySince = IsFullyHealthy() ? _healthySince ?? truth.Now : null;
+        if (IsFullyHealthy()) _healthySince ??= truth.Now;
+        else _healthySince = null;
+        // The comparison is false while _healthySince is null.
         var isReadyForFault = truth.Now - _healthySince >= RequiredHealthyTokens * truth.Cluster.Timing.Token.Ticks;
         if (!isReadyForFault) return;
         _lastReadyAt = truth.Now;
@@ -54,8 +56,9 @@ internal sealed class SurvivableFaultTracker(IServiceTruth truth)
     }
 
     /// <summary>
-    /// Returns the sets of nodes of which one must keep the services running. Returns none if the architecture does not
-    /// claim to survive the current faults. It makes no such claim after a command, without fencing, or in maintenance.
+    /// Returns the candidate sets of surviving nodes. At least one of these sets must keep the services running.
+    /// Returns an empty list if survival is not promised, which is also the case after an operator's command, without
+    /// fencing, and in maintenance.
     /// </summary>
     public IReadOnlyList<NodeSet> FindSurvivors()
     {
@@ -80,14 +83,20 @@ internal sealed class SurvivableFaultTracker(IServiceTruth truth)
     {
         var partition = NodeSet.Of(startNode);
         foreach (var node in members - startNode)
-            if (partition.Where(other => truth.AreInContact(node, other)) == partition)
-                partition += node;
+        {
+            var reachedNodes = partition.Where(other => truth.AreInContact(node, other));
+            if (reachedNodes == partition) partition += node;
+        }
+
         return partition;
     }).Distinct();
 
     /// <summary>Returns whether these nodes, without the remote ones, would have quorum on their own.</summary>
-    private bool HaveQuorum(NodeSet nodes) => nodes - truth.RemoteNodes is { IsEmpty: false } members
-        && default(QuorumForecast).WouldHaveQuorum(truth.Cluster, members);
+    private bool HaveQuorum(NodeSet nodes)
+    {
+        var members = nodes - truth.RemoteNodes;
+        return !members.IsEmpty && default(QuorumForecast).WouldHaveQuorum(truth.Cluster, members);
+    }
 
     private bool IsFullyHealthy()
     {
@@ -109,6 +118,7 @@ internal sealed class SurvivableFaultTracker(IServiceTruth truth)
         // (scenario a-fault-lasts-until-its-poison-pill-has-reset-the-node).
         if (truth.HasPendingPill(node)) return false;
         if (truth.Cluster.Quorum.Witness is not null && !truth.Witness.IsReachableFrom(node)) return false;
+        // The node must be able to use every fence device. The lowest node serves as a sample target.
         foreach (var device in truth.Cluster.Fencing)
             if (truth.FailsRequest(device.Index, node, nodes.Lowest))
                 return false;

@@ -24,6 +24,7 @@ internal sealed class StateAgreementChecker(IExactTruth truth) : IChecker
 
     public bool IsExercised => _appliedByPosition.Count > 0;
 
+    /// <summary>Checks the entries applied since the last call. Returns the violation, or null.</summary>
     public string? Look()
     {
         var violation = FindViolation();
@@ -36,9 +37,9 @@ internal sealed class StateAgreementChecker(IExactTruth truth) : IChecker
 
     /// <summary>
     /// Returns whether a jump to this position skips committed entries. After a recovery or a takeover, the new leader
-    /// continues at the end of its own log plus a multiple of <c>RevisionsPerEpoch</c>. If its log was complete, the
-    /// jump from the highest applied position is that multiple or slightly more. If its log lacked commits, the jump
-    /// falls just short of the multiple, and leaves a large remainder.
+    /// continues at the end of its own log plus a multiple of <c>RevisionsPerEpoch</c>. Suppose that this constant is
+    /// 1000, and the highest applied position is 50. A leader with a complete log continues at 1050 or slightly later,
+    /// so the remainder of the jump is small. A leader whose log ends at 48 continues at 1048, so the remainder is 998.
     /// </summary>
     private bool SkipsCommits(ulong position)
     {
@@ -47,6 +48,7 @@ internal sealed class StateAgreementChecker(IExactTruth truth) : IChecker
         return jump % EpochGaps.RevisionsPerEpoch > EpochGaps.RevisionsPerEpoch / 2;
     }
 
+    /// <summary>Records that committed entries were lost, and returns whether an exemption excuses the loss.</summary>
     private bool RecordLossAndCheckExemption()
     {
         truth.Exemptions.ReplicaLag.IsDamaged = true;

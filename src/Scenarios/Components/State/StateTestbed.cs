@@ -4,7 +4,8 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Declares the invariant, metric and workloads for the replicated state and the entries that clients hold in it.
+/// Declares what the tests of the replicated state consist of: an invariant, a metric, and the workloads, which are
+/// kinds of simulated clients.
 /// </summary>
 public static class StateTestbed
 {
@@ -12,6 +13,7 @@ public static class StateTestbed
 
     internal static WorkloadKind TransientKeys { get; } = new("transient-keys");
 
+    /// <summary>Invariant S6: all nodes apply the same commands in the same order, with the same results.</summary>
     public static Promise StateAgreement { get; } = new(
         "S6",
         "state-agreement",
@@ -22,6 +24,7 @@ public static class StateTestbed
         static truth => truth is IExactTruth exact ? new StateAgreementChecker(exact) : null)
     {
         Exemptions = [SurvivorGivenUpExemption.Definition, ClientOfDegradedNodeExemption.Definition],
+        // Shown where the invariant cannot be checked, that is, outside the simulator.
         WhyUnknown = "the reports of the nodes do not name every command that they apply",
     };
 
@@ -31,11 +34,13 @@ public static class StateTestbed
         "how many commands the replicated state had applied at the end of a run, on the node that knows most",
         static truth => [GetNewestRevision(truth)]);
 
+    /// <summary>Registers all of the above with the test framework.</summary>
     public static TestbedSlice Slice { get; } = new("state")
     {
         Features =
         [
-            // At any moment most nodes host a leader, and other candidates wait for each lead.
+            // One in three generated scenarios gets 12 clients that compete in 4 elections, and hold each lead for
+            // long. So at any moment most nodes host a leader, and other candidates wait to succeed it.
             new("long-lived leaders", OneIn: 3, draft => draft.AddWorkload(
                 $"id: leaders, kind: state-holder, clients: 12, keys: 4, think: 5s..15s, until: "
                 + $"{ScenarioDraft.WorkloadEnd}")),

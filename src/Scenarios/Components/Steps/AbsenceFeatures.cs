@@ -31,6 +31,15 @@ internal static class AbsenceFeatures
             "a missed attribute", oneIn: 16, draft => draft.IsPair && !HasWatchdog(draft), AddMissedAttribute),
     ];
 
+    /// <summary>
+    /// Creates a feature for clusters of at least two members, which first powers all nodes on again. It is never
+    /// combined with the features that <c>Excludes</c> names.
+    /// </summary>
+    /// <param name="name">The feature's name, by which other features exclude it.</param>
+    /// <param name="oneIn">The feature is drawn with a chance of one in this number.</param>
+    /// <param name="fits">Whether the generated cluster is suitable.</param>
+    /// <param name="add">Adds the feature's steps.</param>
+    /// <param name="excludes">The names of further features to exclude.</param>
     private static Feature CreateAbsenceFeature(
         string name, int oneIn, Func<ScenarioDraft, bool> fits, Action<ScenarioDraft> add, params string[] excludes) =>
         DisasterFeatures.CreateDisaster(name, oneIn, draft => draft.Members.Length > 1 && fits(draft), draft =>
@@ -67,7 +76,9 @@ internal static class AbsenceFeatures
     }
 
     /// <summary>
-    /// Removes an attribute that a resource needs while its node's disk is stalled, and then powers off the peer.
+    /// Makes a node miss the removal of its own attribute. The resource <c>permitted</c> may run only on nodes with the
+    /// attribute <c>ready</c>, and prefers the peer. The survivor's attribute is removed just as its disk stalls, and
+    /// the peer is then powered off. The survivor must not start the resource.
     /// </summary>
     private static void AddMissedAttribute(ScenarioDraft draft)
     {
@@ -85,6 +96,7 @@ internal static class AbsenceFeatures
     /// <summary>Freezes the node that runs <c>g1</c>, and restarts the others while they wait to fence it.</summary>
     private static void AddHang(ScenarioDraft draft)
     {
+        // Prefer the first member, but let any member be drawn.
         var node = draft.OneOf(draft.Members[0], draft.OneOf(draft.Members));
         var others = DisasterFeatures.FormatList(draft.Members.Except([node]));
         draft.AddStep($"at: 135s, move: {{resource: g1, to: {node}}}");
@@ -132,6 +144,7 @@ internal static class AbsenceFeatures
     /// </summary>
     private static void AddCrashLoop(ScenarioDraft draft)
     {
+        // Prefer the first member, but let any member be drawn.
         var node = draft.OneOf(draft.Members[0], draft.OneOf(draft.Members));
         draft.AddStep($"at: 160s, for: 50s, unplug: {node}");
         var losesSharedDisk = draft.OneOf("reads", "fails", "fails") == "fails";
@@ -158,6 +171,8 @@ internal static class AbsenceFeatures
         draft.AddStep("at: 150s, edit: property set batch-limit=3");
         draft.AddStep($"at: 160s, kill: {{node: {DisasterFeatures.FormatList(others)}, down-for: 1s}}");
         draft.AddStep($"at: 161s, restart: {absent}");
+        // Unplug the node within 5 ms after the condition at_vote becomes true for it.
+        // The condition at_vote holds in the moment in which the node takes part in a vote for a new view.
         draft.AddStep($"when: 'at_vote({lost})', from: 161s, until: 180s, after: 0ms..5ms, unplug: {lost}");
     }
 
@@ -221,6 +236,7 @@ internal static class AbsenceFeatures
             var how = draft.OneOf("replaced", "rolled-back");
             if (how == "rolled-back")
             {
+                // Snapshot the disk before the command, so that the rollback below loses the command.
                 draft.AddStep($"at: 135s, disk: {{node: {nodeLosingItsCopy}, how: snapshot}}");
                 draft.AddStep($"at: 136s, kill: {{node: {nodeLosingItsCopy}, down-for: 100ms}}");
 

@@ -1,11 +1,17 @@
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// The swarm features that add disasters and the commands that recover from them. They run after the swarm's faults, in
-/// whatever state those have left. They cannot run earlier: the operator confirms that the lost nodes are off, which
-/// would become false if the swarm were still switching machines on.
+/// The optional parts (features) of a generated scenario that add a disaster, and the commands that recover from it.
 /// </summary>
-// OneOf draws at random, so an item listed twice is twice as likely. A drawn word often only labels a variant.
+/// <remarks>
+/// A disaster follows the swarm's random faults, in whatever state those have left. It cannot come earlier: the
+/// operator confirms that the lost nodes are off, which would become false if the swarm still switched machines on.
+/// <para>
+/// Each step is written in the YAML of a scenario file; a time such as <c>181s..200s</c> is drawn from that range. A
+/// feature is chosen for about one in <c>oneIn</c> of the scenarios that it fits. <c>OneOf</c> draws an item at random,
+/// so an item listed twice is twice as likely, and <c>OneOf("a", "b") == "b"</c> is a coin toss between two variants.
+/// </para>
+/// </remarks>
 internal static class DisasterFeatures
 {
     public static IReadOnlyList<Feature> All { get; } =
@@ -41,7 +47,8 @@ internal static class DisasterFeatures
     {
         var survivor = draft.OneOf(draft.Members);
         var peer = draft.Members.First(each => each != survivor);
-        if (draft.OneOf("waits", "fences") == "fences") draft.AddStep("at: 150s, reconfigure: {wait-for-all: false}");
+        var survivorFencesPeer = draft.OneOf("waits", "fences") == "fences";
+        if (survivorFencesPeer) draft.AddStep("at: 150s, reconfigure: {wait-for-all: false}");
         draft.AddStep("at: 160s, power-off: all");
         draft.AddStep($"at: 161s, power-on: {survivor}");
         draft.AddStep($"at: 180s, fence-confirm: {{node: {peer}, without-quorum: true}}");
@@ -69,9 +76,11 @@ internal static class DisasterFeatures
     {
         var node = draft.OneOf(draft.Members);
         draft.AddStep("at: 120s, power-on: all");
+        // The node's clock is wrong too, most often behind.
         draft.AddStep($"at: 159s, clock-jump: {{node: {node}, by: \"{draft.OneOf("-2h", "-2h", "-900d", "1d")}\"}}");
         draft.AddStep($"at: 160s, disk: {{node: {node}, how: reinstalled, takes: 1s..20s}}");
-        if (draft.OneOf("run", "restart") == "restart")
+        var doPeersRestart = draft.OneOf("run", "restart") == "restart";
+        if (doPeersRestart)
             draft.AddStep($"at: 160s..170s, kill: {{node: {FormatList(draft.Members.Except([node]))}, down-for: 1s}}");
     }
 
@@ -87,6 +96,8 @@ internal static class DisasterFeatures
         if (isDuringWorkload)
             draft.AddWorkload(
                 $"id: regrouping, kind: quorum-members, clients: 24, keys: 12, until: {ScenarioDraft.WorkloadEnd}");
+
+        // The restarted node is the rolled-back one at least half of the time.
         var restarted = draft.OneOf(node, draft.OneOf(draft.Members));
         draft.AddStep($"at: {crashSecond}s, kill: {{node: {restarted}, down-for: 100ms}}");
         draft.AddStep($"at: {rollbackSecond}s, disk: {{node: {node}, how: rolled-back, takes: 1s..10s}}");
@@ -108,8 +119,8 @@ internal static class DisasterFeatures
     }
 
     /// <summary>
-    /// Returns whether quorum is a plain majority: no single node has quorum or runs anything alone, and the others
-    /// have quorum without it.
+    /// Returns whether quorum is a plain majority, so that no single node has quorum or runs anything alone: there are
+    /// at least three nodes, all of them members, and no quorum rules, tickets, vote settings or zones.
     /// </summary>
     private static bool HasPlainMajority(ScenarioDraft draft) =>
         draft.Members.Length > 2 && draft.Nodes.Count() == draft.Members.Length && !QuorumRuleFeatures.HasRule(draft)
@@ -149,17 +160,20 @@ internal static class DisasterFeatures
 
         draft.AddStep("at: 225s..235s, power-on: all");
         draft.AddStep("at: 258s, backup: all");
-        if (draft.OneOf("restore", "wipe") == "restore")
+        var resolvesByRestore = draft.OneOf("restore", "wipe") == "restore";
+        if (resolvesByRestore)
         {
             draft.AddStep("at: 260s, restore: all");
             return;
         }
 
-        // Otherwise the operator replaces the disks of all members but the second, provided that the second has quorum.
-        // Its recovery may have been refused, and no operator would wipe the side that serves. If the second has no
-        // quorum, the operator restores the backup instead.
         var others = FormatList(draft.Members.Except([secondSurvivor]));
+
+        // At 190 s only the first survivor runs, so this edit is missing from the second survivor's history.
         draft.AddStep("at: 190s, edit: property set batch-limit=3");
+
+        // If the second survivor has quorum, the operator replaces the disks of all other members. If it has none, for
+        // example because its recovery was refused, the others may be serving, so the operator restores the backup.
         draft.AddStep($"when: 'not quorate({secondSurvivor})', from: 260s, until: 261s, restore: all");
         draft.AddStep(
             $"when: 'quorate({secondSurvivor})', from: 259s, until: 260s, disk: {{node: {others}, how: replaced}}");

@@ -4,6 +4,11 @@ namespace Ocf.Scenarios;
 /// The swarm features that add long or correlated faults. The swarm's own faults are mostly short and independent, so
 /// they rarely make a node miss much, or hit the other nodes just when it returns.
 /// </summary>
+/// <remarks>
+/// Each feature is drawn for one in <c>OneIn</c> of the generated scenarios that it <c>Fits</c>, and adds steps, written
+/// in YAML, to the scenario's draft. <c>IsLate</c> adds it after the other features, and <c>Excludes</c> names the
+/// features with which it is never combined. <c>OneOf</c> draws at random, so an item listed twice is twice as likely.
+/// </remarks>
 internal static class OutageFeatures
 {
     public static IReadOnlyList<Feature> All { get; } =
@@ -12,7 +17,8 @@ internal static class OutageFeatures
         {
             IsLate = true, Fits = draft => draft.Members.Length > 1, Excludes = ["failover without fencing"],
         },
-        // Only for two members: in a larger cluster this disk and one that the swarm replaces could be a majority.
+        // Only for two members. In a larger cluster the swarm may replace a disk too, and the two lost disks could
+        // then be those of a majority.
         new("a replaced disk", OneIn: 8, AddDiskReplacement)
         {
             IsLate = true,
@@ -32,6 +38,7 @@ internal static class OutageFeatures
 
     private static bool HasTwoEqualMembersAndQuorumRule(ScenarioDraft draft) =>
         QuorumRuleFeatures.HasRule(draft) && draft.Members is [_, _]
+        // An empty setting means that the node has the default number of votes.
         && draft.Members.All(node => draft.GetNodeSetting(node, "votes") == "");
 
     /// <summary>

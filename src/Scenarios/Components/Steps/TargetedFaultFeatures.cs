@@ -4,6 +4,11 @@ namespace Ocf.Scenarios;
 /// The swarm features that inject crashes, network cuts and stalls within milliseconds of a <see cref="Transition"/>.
 /// A transition is a critical moment on a node, such as a new view, a vote or a commit.
 /// </summary>
+/// <remarks>
+/// Each feature adds steps, written in YAML, to the draft of a generated scenario. For example, the step
+/// <c>when: 'at_view(any)', from: 4s, until: 38s, after: 0ms..5ms, kill: …</c> waits from second 4 to second 38 for any
+/// node to install a view, and kills a daemon up to 5 ms later.
+/// </remarks>
 internal static class TargetedFaultFeatures
 {
     /// <summary>
@@ -12,7 +17,10 @@ internal static class TargetedFaultFeatures
     /// </summary>
     private const string NoFencingFeature = "failover without fencing";
 
-    /// <summary>Disasters begin after this second of a run, when the swarm and its effects are over.</summary>
+    /// <summary>
+    /// The second by which the swarm's random faults and their effects are over. A later fault belongs to a disaster,
+    /// which is a failure that an operator must repair.
+    /// </summary>
     private const int SwarmEndSecond = 100;
 
     /// <summary>
@@ -83,6 +91,7 @@ internal static class TargetedFaultFeatures
         {
             string[] startWindows =
             [
+                // Within 200 ms of the start: "6s..6200ms", for example.
                 $"{startSecond}s..{startSecond}200ms",
                 $"{startSecond}s..{startSecond + 3}s",
                 $"{startSecond + 5}s..{startSecond + 20}s",
@@ -93,7 +102,7 @@ internal static class TargetedFaultFeatures
 
     /// <summary>
     /// Returns the seconds at which an operator begins a procedure. Procedures from second 18 on are left out, because
-    /// the last fault may be armed 20 seconds later, and no fault may begin after second 38.
+    /// the last fault may begin to wait for its transition 20 seconds later, and no fault may begin after second 38.
     /// </summary>
     private static IEnumerable<int> GetProcedureStartSeconds(ScenarioDraft draft) =>
         from step in draft.File.ItemsOf("steps").OfType<YamlMapping>()
@@ -114,8 +123,8 @@ internal static class TargetedFaultFeatures
     }
 
     /// <summary>
-    /// Adds a fault shortly after one of the transitions. The delays match a packet (under a millisecond), a disk sync
-    /// (a few) and a protocol round (somewhat more).
+    /// Adds a fault shortly after one of the transitions, if that occurs between <paramref name="from"/> and
+    /// <paramref name="until"/>. The three delays match the time of a packet, a disk sync and a protocol round.
     /// </summary>
     private static void AddFaultAfterTransition(
         ScenarioDraft draft, Transition[] transitions, string from, string until)
@@ -130,6 +139,7 @@ internal static class TargetedFaultFeatures
     /// <summary>Returns the transitions that this scenario causes in addition to those of every scenario.</summary>
     private static IEnumerable<Transition> GetScenarioTransitions(ScenarioDraft draft)
     {
+        // Search the scenario's YAML for the steps and settings that lead to each transition.
         var text = YamlWriter.Write(draft.File);
         if (MentionsAny("reconfigure", "set-parameter", "edit:")) yield return Transition.Change;
         if (MentionsAny("promotable")) yield return Transition.Promotion;

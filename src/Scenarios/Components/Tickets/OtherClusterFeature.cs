@@ -26,9 +26,13 @@ internal static class OtherClusterFeature
             ]);
     }
 
+    /// <summary>
+    /// Adds the cluster <c>south</c> to the scenario, with one to three nodes, and the steps that inject its faults.
+    /// </summary>
     public static void Add(ScenarioDraft draft)
     {
         var nodes = draft.OneOf("s1", "s1 s2", "s1 s2 s3", "s1 s2 s3").Split(' ');
+        // On average, one node in three gets a clock that runs 9% slow.
         var nodeEntries = nodes.Select(node => $"{node}: {{{draft.OneOf("", "", "clock: {drift: -90000ppm}")}}}");
         var (resources, constraints) = DrawService(draft);
         draft.SetIfAbsent(
@@ -53,6 +57,10 @@ internal static class OtherClusterFeature
         }
     }
 
+    /// <summary>
+    /// Generates the YAML entries for fencing, with a device that suits the number of nodes. Two nodes also get
+    /// two-node quorum, and a delay that decides their fencing race.
+    /// </summary>
     private static string DrawFencing(string[] nodes, ScenarioDraft draft)
     {
         const string powerDevice = "id: pdu, agent: 'sim:power-switch'";
@@ -68,6 +76,7 @@ internal static class OtherClusterFeature
         };
     }
 
+    /// <summary>Formats the items as a YAML list of mappings, as in <c>[{id: a}, {id: b}]</c>.</summary>
     private static string FormatMappings(string[] items) =>
         $"[{string.Join(", ", items.Select(each => $"{{{each}}}"))}]";
 }

@@ -58,17 +58,22 @@ internal sealed class SiteCapability
         _site.Cluster.Properties.MaintenanceMode || !_quorateNodes.Where(_site.IsInMaintenance).IsEmpty;
 
     /// <summary>
-    /// The id of a wanted resource that runs nowhere because failures, bans or standby exclude every node; null if
-    /// there is none.
+    /// The id of a resource of the ticket's groups that should run, but runs nowhere because failures, bans or standby
+    /// exclude every quorate node; null if there is none.
     /// </summary>
     public string? StrandedResourceId => (
         from resourceGroup in _ticketGroups
+        // StartedMembers counts the members before the first one whose target role is Stopped.
         from referenceNode in resourceGroup.Members.Take(resourceGroup.StartedMembers)
         where _site.IsWanted(resourceGroup.Index) && _site.ActiveOn(referenceNode.Index).IsEmpty
         where _quorateNodes.Where(node => !IsExcluded(referenceNode.Index, node)).IsEmpty
         select referenceNode.Id).FirstOrDefault();
 
-    /// <inheritdoc cref="RecoveryExemptions.ExcusesSite"/>
+    /// <summary>
+    /// Returns whether the site has quorum, and an exemption excuses it from starting the ticket's groups or from
+    /// releasing the ticket.
+    /// </summary>
+    /// <param name="home">The site whose run is being judged. It counts the use of the exemption.</param>
     public bool IsExcused(ITruth home) => HasQuorum && _exemptions.ExcusesSite(home, _ticketGroups);
 
     private bool HasQuorum => _quorateNodes.Overlaps(_site.Cluster.MemberNodes);

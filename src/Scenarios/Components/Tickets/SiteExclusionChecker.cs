@@ -7,32 +7,37 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// Checks invariant S16 (one-site): at most one site uses an arbitrated ticket. A site uses a ticket if it holds the
-/// ticket, or runs resources that need it.
+/// ticket, or runs resources that need it. The home site is the scenario's own cluster, and the rivals are the others.
 /// </summary>
 internal sealed class SiteExclusionChecker(ITruth truth) : IChecker
 {
     private readonly TicketUsageTracker _usageTracker = new(truth);
 
+    /// <summary>The kinds of change after which the check runs: all, or none if there is no ticket to check.</summary>
     public Aspect Judges => truth.Cluster.ArbitratedTickets.Count > 0 ? Aspect.All : Aspect.None;
 
+    /// <summary>Whether any site has used a ticket, so that the run has really tested the invariant.</summary>
     public bool IsExercised { get; private set; }
 
+    /// <summary>Returns a description of the first violation in the present state, or null if there is none.</summary>
     public string? Look()
     {
         var hasTickets = truth.Cluster.ArbitratedTickets.Count > 0;
+        // Only the simulator knows who holds a ticket, so on real nodes this returns null and the check is skipped.
         var home = truth.GetSimulatorTruthOrSkip("which site holds a ticket", hasTickets);
         if (home is null) return null;
         if (home.Tickets is not { } ticketState) return null;
-        // A site that is only a simplified model has no cluster to observe.
-        foreach (var site in ticketState.OtherSites.Select(each => each.Cluster).OfType<IServiceTruth>().Append(home))
-            _usageTracker.Observe(site);
-        return truth.Cluster.ArbitratedTickets.Select(each => CheckTicket(each, home, ticketState)).OfType<string>()
-            .FirstOrDefault();
+        // A rival is either a whole simulated cluster, or a simplified model whose Cluster is null.
+        var rivalClusters = ticketState.OtherSites.Select(each => each.Cluster).OfType<IServiceTruth>();
+        foreach (var site in rivalClusters.Append(home)) _usageTracker.Observe(site);
+        return truth.Cluster.ArbitratedTickets
+            .Select(ticket => CheckTicket(ticket, home, ticketState))
+            .FirstOrDefault(violation => violation is not null);
     }
 
     /// <summary>
-    /// Reports two sites that use the ticket at once, unless exemptions excuse all uses at one of them. The home site
-    /// is the scenario's own cluster, and the rivals are the other sites.
+    /// Describes two sites that use the ticket at once, or returns null if there are none. A site does not count if
+    /// exemptions cover all of its uses.
     /// </summary>
     private string? CheckTicket(ArbitratedTicket ticket, IServiceTruth home, ITicketTruth ticketState)
     {
@@ -53,6 +58,7 @@ internal sealed class SiteExclusionChecker(ITruth truth) : IChecker
 
         return null;
 
+        // A rival that is only a simplified model has no exemptions.
         bool AreAllUsesExempt(IRivalSite rival) =>
             rival.Cluster is { } site && _usageTracker.FindUnexcusedUse(_usageTracker.ListUses(site, ticket)) is null;
 

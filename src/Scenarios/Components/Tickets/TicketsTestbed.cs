@@ -5,7 +5,12 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// Declares the invariants and swarm features for tickets, which arbiters lease to one of several clusters.
 /// </summary>
-// The generated ticket is called "geo", and the resource "leased" needs it. The scenario's own site is "north".
+/// <remarks>
+/// Each feature edits the draft of a generated scenario. The first one adds the ticket <c>geo</c> and the resource
+/// <c>leased</c>, which needs that ticket, and names the scenario's own site <c>north</c>. The others are "late": they
+/// are applied afterwards, and add faults. A step such as <c>at: 2s..20s, for: 5s..60s, …</c> begins at a random time
+/// in the first range, and lasts for a random time in the second.
+/// </remarks>
 internal static class TicketsTestbed
 {
     public static Promise OneSite { get; } = new(
@@ -88,6 +93,7 @@ internal static class TicketsTestbed
     /// <summary>Kills the ticket's resource while its starts fail, at this site, the other site or both.</summary>
     private static void AddResourceFailures(ScenarioDraft draft)
     {
+        // The failing starts always begin before the resource dies.
         var (startFailsAt, diesAt) = draft.OneOf("early", "late") == "early" ? ("4s", "5s..9s") : ("20s", "21s..30s");
         var affectedSites = draft.File.Find("other-cluster") is null ? "here" : draft.OneOf("here", "there", "both");
         (string, string)[] faults =
@@ -100,8 +106,10 @@ internal static class TicketsTestbed
         }
     }
 
+    /// <summary>Cuts one member off from all arbiters of the ticket.</summary>
     private static void AddCutFromArbiters(ScenarioDraft draft)
     {
+        // "dc" selects the coordinator. It is listed twice, so that it is drawn in two of three runs.
         var member = draft.OneOf("dc", "dc", draft.OneOf(draft.Members));
         var ticket = draft.Cluster.ItemsOf("tickets").OfType<YamlMapping>().First();
         foreach (var host in ticket.ItemsOf("arbiters").OfType<YamlMapping>().Select(each => each.TextOf("host")))
@@ -133,9 +141,11 @@ internal static class TicketsTestbed
             _ => (11, 21),
         };
 
+    /// <summary>Adds the ticket, its arbiters and its service, then a first grant and some random faults.</summary>
     private static void AddTicket(ScenarioDraft draft)
     {
         var (expire, acquireAfter) = GetLeaseSeconds(draft);
+        // A choice that is listed twice is drawn twice as often.
         var arbiters = draft.OneOf("a1", "a1 a2 a3", "a1 a2 a3", "a1 a2 a3 a4 a5").Split(' ');
         draft.Set("name", "north");
         draft.Add(
@@ -146,6 +156,8 @@ internal static class TicketsTestbed
         var (resources, constraints) = OtherClusterFeature.DrawService(draft);
         foreach (var resource in resources) draft.Add("resources", resource);
         foreach (var constraint in constraints) draft.Add("constraints", constraint);
+
+        // Either this site is granted the ticket, or the other site acquires it.
         draft.AddStep($"at: 1s..3s, {draft.OneOf("grant: {ticket: geo}", "grant: {ticket: geo}", "other-site: take")}");
 
         // Add longer faults, because the swarm's own are too short for a lease to pass to another site.

@@ -15,12 +15,15 @@ namespace Ocf.Scenarios;
 /// </remarks>
 internal sealed class VacantTicketChecker(ITruth truth) : IChecker
 {
+    /// <summary>None, because this checker tests only liveness, and need not run after each event.</summary>
     public Aspect Judges => Aspect.None;
 
     public bool IsExercised { get; private set; }
 
+    /// <summary>The check of the current state. It never finds a violation, because L7 is about liveness.</summary>
     public string? Look() => null;
 
+    /// <summary>Describes what must still happen, however long it may take; null if nothing is outstanding.</summary>
     public string? Missing() => Overdue(TimeSpan.MaxValue);
 
     /// <summary>
@@ -85,14 +88,15 @@ internal sealed class VacantTicketChecker(ITruth truth) : IChecker
                 ? null
                 : CheckHolder(ticket, home, rivalCandidate.Name, rivalCandidate.Cluster);
 
-        // The ticket is vacant. The candidate is the rival if there is one, and otherwise the home site. A previous
-        // holder that cannot stop its resources blocks the ticket, which an exemption may excuse. A rival knows from
-        // the arbiters which site blocks it (AwaitedSite). The home site does not, so every site is considered.
+        // The ticket is vacant. The site that should acquire it is the rival candidate, or else the home site.
+        // A previous holder that cannot stop its resources blocks the ticket, which an exemption may excuse.
         var simulatedSites = rivals.Select(each => each.Cluster).OfType<IServiceTruth>().Append(home);
+        // A rival knows from the arbiters which site blocks the ticket (AwaitedSite). The home site does not know, so
+        // without a rival candidate every site is considered.
         var possiblyBlockingSites =
             simulatedSites.Where(site => rivalCandidate is null || rivalCandidate.AwaitedSite == site.Cluster.Name);
-        var isRevokedLeaseExcused =
-            possiblyBlockingSites.Any(site => FailedStopExemption.ExcusesRevokedLease(truth, site)
+        var isRevokedLeaseExcused = possiblyBlockingSites.Any(site =>
+            FailedStopExemption.ExcusesRevokedLease(truth, site)
             || FencingUnavailableExemption.ExcusesRevokedLease(truth, site));
         var candidateSite = rivalCandidate is null ? home : rivalCandidate.Cluster;
         if (isRevokedLeaseExcused || IsSiteExcused(ticket, candidateSite)) return null;
@@ -105,6 +109,7 @@ internal sealed class VacantTicketChecker(ITruth truth) : IChecker
     /// <remarks><paramref name="other"/> is null if that site is only a simplified model.</remarks>
     private string? CheckHolder(ArbitratedTicket ticket, IServiceTruth holder, string otherName, IServiceTruth? other)
     {
+        // A resource is stranded if it should run, but failures, bans or standby exclude every node of the site.
         if (new SiteCapability(ticket, holder) is not { IsUnderMaintenance: false, StrandedResourceId: { } stranded })
             return null;
         var canOtherServe = other is null || new SiteCapability(ticket, other).StrandedResourceId is null;
@@ -117,7 +122,8 @@ internal sealed class VacantTicketChecker(ITruth truth) : IChecker
         site is not null && new SiteCapability(ticket, site).IsExcused(truth);
 
     /// <summary>
-    /// Returns whether an operator has told the cluster not to manage a resource that uses the ticket.
+    /// Returns whether a resource of the ticket is running outside the cluster's control: the cluster or the resource's
+    /// node is in maintenance, or the resource still runs although its group should not.
     /// </summary>
     private bool HasUnmanagedResource(ArbitratedTicket ticket, IExactTruth home) =>
         TicketUsageTracker.FindRunningInstances(truth, ticket.Id).Any(

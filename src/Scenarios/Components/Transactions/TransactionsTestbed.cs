@@ -4,6 +4,8 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// Declares the invariant, metric and workloads for clients' transactions over stores that all clients can reach.
+/// A "branch" is the part of a transaction in one store. It is "in doubt" from when it is prepared until the store
+/// commits it or rolls it back.
 /// </summary>
 public static class TransactionsTestbed
 {
@@ -12,6 +14,7 @@ public static class TransactionsTestbed
     /// </summary>
     public static WorkloadKind OfGroups { get; } = new("group-transactions");
 
+    /// <summary>The invariant that a transaction is committed in all of its stores or in none.</summary>
     public static Promise Atomic { get; } = new(
         "S8",
         "atomic-transactions",
@@ -26,6 +29,7 @@ public static class TransactionsTestbed
         WhyUnknown = "no clients of the lab use transactions",
     };
 
+    /// <summary>The metric for how long each branch was in doubt. Only the simulator measures it.</summary>
     public static Metric InDoubt { get; } = Metric.AtEnd(
         "in_doubt_seconds",
         MetricUnit.Microseconds,
@@ -33,6 +37,7 @@ public static class TransactionsTestbed
         static truth => (truth as IExactTruth)?.Transactions.Doubts
             .Select(ticks => ticks / TimeSpan.TicksPerMicrosecond).ToArray());
 
+    /// <summary>Everything that transactions add to a testbed.</summary>
     public static TestbedSlice Slice { get; } = new("transactions")
     {
         Promises = [Atomic],

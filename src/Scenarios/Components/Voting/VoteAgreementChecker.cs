@@ -43,6 +43,7 @@ internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<
         switch (exchanged)
         {
             case VotersTold response when client.Id == 0:
+                // The answer to the client's join: its own voter id, and the group's last proposal and state so far.
                 client.Id = response.Own;
                 client.LastProposal = response.Last;
                 client.State = response.State;
@@ -72,6 +73,7 @@ internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<
         var weightAgainst = votes.Where(each => each.Vote == Vote.Reject).Sum(each => each.Voter.Weight);
         var weightNotAgainst = votes.Sum(each => each.Voter.Weight) - weightAgainst;
         bool isRejected;
+        // The proposal needs a majority of the weight, or a fixed weight (Needed), or else all voters.
         if (proposal.NeedsMajority) isRejected = weightNotAgainst <= weightAgainst;
         else if (proposal.Needed > 0) isRejected = weightNotAgainst < proposal.Needed;
         else isRejected = weightAgainst > 0;
@@ -142,6 +144,10 @@ internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<
         return CheckCountedVotes(client, new VoteTaken(number, phase), proposal, votes, outcome);
     }
 
+    /// <summary>
+    /// Whether the reported quorum matches the votes. While the nodes' votes are being reconfigured, an exemption also
+    /// accepts a count that is correct by another configuration of this run.
+    /// </summary>
     private bool IsQuorumCorrect(IReadOnlyList<CountedVote> votes, bool hasQuorum) =>
         HasMajority(Cluster, votes) == hasQuorum
         || VotesInTransitionExemption.ExcusesCount(_truth, file => HasMajority(file, votes) == hasQuorum);

@@ -27,6 +27,7 @@ public static class VotingTestbed
         Promises = [Agreement],
         Observes = [typeof(ProgramTalked)],
         Workloads = [Voters, Leases],
+        // A probe counts the runs in which a client gets such an answer. A proposal with Admit > 0 admits a new voter.
         Probes =
         [
             ProgramTalked.Probe<VoteDecided>(

@@ -12,6 +12,7 @@ internal sealed class ZoneStartChecker(IServiceTruth truth)
 {
     private readonly Dictionary<ViewId, NodeSet> _membersByView = [];
 
+    /// <summary>Returns a violation among the actions that have just started, or null.</summary>
     public string? Check()
     {
         for (var i = 0; i < truth.NewlyInstalled.Count; i++)

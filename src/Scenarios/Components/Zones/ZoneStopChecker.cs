@@ -9,15 +9,17 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class ZoneStopChecker(IExactTruth truth, NeedlessStopChecker needlessStopChecker)
 {
+    // By node: the last incarnation in which a check has found the node with the cluster's quorum.
     private readonly int[] _lastQuorateIncarnation = new int[truth.Cluster.Nodes.Count];
 
+    /// <summary>Returns a description of the first violation, or null if there is none.</summary>
     public string? Check()
     {
         var groups = truth.Cluster.Groups;
         for (var i = 0; i < groups.Count; i++)
         {
             var group = groups[i];
-            if (!group.IsScoped) continue;
+            if (!group.IsScoped) continue; // Only a group with a quorum-scope may outlast the cluster's quorum.
             foreach (var node in truth.Cluster.MemberNodes)
             {
                 if (truth.Quorate(node))
@@ -26,6 +28,7 @@ internal sealed class ZoneStopChecker(IExactTruth truth, NeedlessStopChecker nee
                     continue;
                 }
 
+                // The node lacks the cluster's quorum. A group's stop begins with its last member.
                 var isStopping = truth.Resource(group.Members[^1].Index).Stopping.Contains(node);
                 if (isStopping && !MayStop(group, node))
                     return $"{truth.Cluster.NameOf(node)} stops {group.Id}, although it has its zone's quorum";
@@ -36,9 +39,9 @@ internal sealed class ZoneStopChecker(IExactTruth truth, NeedlessStopChecker nee
     }
 
     /// <summary>
-    /// Returns whether the node has another reason to stop the group: it has lost its storage, it may have stood down
-    /// after a recovery, or <see cref="NeedlessStopChecker"/> knows a cause. For example, a stop that a coordinator has
-    /// ordered may begin after the quorum has ended.
+    /// Returns whether the node has another reason to stop the group. It has one if it has lost its storage, or may
+    /// have stood down after a recovery. <see cref="NeedlessStopChecker"/> knows the remaining reasons, such as a stop
+    /// that the coordinator ordered earlier and that begins only after the quorum has ended.
     /// </summary>
     private bool MayStop(ResourceGroup group, NodeId node) =>
         !truth.HasStorage(node) || MayHaveStoodDown(node) || needlessStopChecker.MayStop(group, node);

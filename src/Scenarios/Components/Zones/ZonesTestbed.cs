@@ -1,6 +1,12 @@
 namespace Ocf.Scenarios;
 
 /// <summary>Declares the swarm features for zones and for the quorum scopes of resources.</summary>
+/// <remarks>
+/// A feature is an optional part of a randomly generated scenario. It is added to one in <c>OneIn</c> of the scenarios
+/// that satisfy <c>Fits</c>, never together with a feature named in <c>Excludes</c>, and writes YAML into the
+/// scenario's draft. A zone path is a site with an optional rack, such as <c>east</c> or <c>east/a</c>. A resource's
+/// quorum scope is the zone whose quorum the resource needs.
+/// </remarks>
 internal static class ZonesTestbed
 {
     private const string Dummy = "agent: 'ocf:heartbeat:Dummy', monitor: 3s";
@@ -33,9 +39,7 @@ internal static class ZonesTestbed
             {
                 Fits = draft => draft.Has(Zones), Excludes = [.. IncompatibleWithZones, "failover without fencing"],
             },
-            new("a change of zones", OneIn: 3, draft => draft.AddStep(
-                "at: 5s..25s, for: 3s..15s, reconfigure: {zones: "
-                + $"[{(draft.Has(Scopes) ? DrawZonePaths(draft) : draft.OneOf(DrawZonePaths(draft), ""))}]}}"))
+            new("a change of zones", OneIn: 3, ChangeZones)
             {
                 Fits = draft => draft.Has(Zones), Excludes = IncompatibleWithZones,
             },
@@ -46,6 +50,16 @@ internal static class ZonesTestbed
         ],
     };
 
+    /// <summary>
+    /// Adds a step that moves the members to other zones for a while. The step may instead remove all zones, unless
+    /// quorum scopes name them.
+    /// </summary>
+    private static void ChangeZones(ScenarioDraft draft)
+    {
+        var zonePaths = draft.Has(Scopes) ? DrawZonePaths(draft) : draft.OneOf(DrawZonePaths(draft), "");
+        draft.AddStep("at: 5s..25s, for: 3s..15s, reconfigure: {zones: " + $"[{zonePaths}]}}");
+    }
+
     private static void AddZones(ScenarioDraft draft)
     {
         foreach (var (node, zone) in draft.Members.Zip(DrawZonePaths(draft).Split(", ")))
@@ -53,17 +67,22 @@ internal static class ZonesTestbed
     }
 
     /// <summary>
-    /// Generates a zone path for each member. The first member is in the east and the last in the west, so that scopes
-    /// can name both.
+    /// Generates a comma-separated list with a zone path for each member. The first member is in the east and the last
+    /// in the west, so that both sites exist for the quorum scopes to name.
     /// </summary>
     private static string DrawZonePaths(ScenarioDraft draft)
     {
+        // Half of the clusters may have a third site, north. One in three has racks.
         var thirdSite = draft.OneOf("east", "north");
         var hasRacks = draft.OneOf("flat", "flat", "racks") == "racks";
+        // Members[2..] serves only as a count: one random site for each member between the first and the last.
         string[] sites = ["east", .. draft.Members[2..].Select(_ => draft.OneOf("east", "west", thirdSite)), "west"];
         return string.Join(", ", sites.Select(site => hasRacks ? $"{site}/{draft.OneOf("a", "b", "c")}" : site));
     }
 
+    /// <summary>
+    /// Adds two resources: <c>roaming</c>, which has no scope or the scope west, and <c>local</c>, with the scope east.
+    /// </summary>
     private static void AddScopes(ScenarioDraft draft)
     {
         draft.Add("resources", $"id: roaming, {Dummy}" + draft.OneOf("", ", meta: {quorum-scope: west}"));
@@ -75,9 +94,9 @@ internal static class ZonesTestbed
     }
 
     /// <summary>
-    /// Changes a resource's quorum scope. This is most dangerous while the previous site is isolated, keeps the
-    /// resource and cannot be fenced, which random faults almost never produce. That case needs a third site, so that
-    /// the others keep the quorum to commit the change.
+    /// Adds steps that change a resource's quorum scope. The change is most dangerous while the previous site is cut
+    /// off, still runs the resource and cannot be fenced. Random faults almost never produce that case, so it is set up
+    /// here. It needs a third site, north, so that the other nodes keep the quorum to commit the change.
     /// </summary>
     private static void ChangeScope(ScenarioDraft draft)
     {
@@ -88,6 +107,7 @@ internal static class ZonesTestbed
             return;
         }
 
+        // Break all fence devices, cut off the east, and then move the scope of 'local' from east to west.
         foreach (var device in draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>())
             draft.AddStep($"at: 5s, for: 20s, fail-device: {{device: {device.TextOf("id")}}}");
         AddSitePartition(draft, "east", "at: 5s..7s, for: 18s");

@@ -6,17 +6,18 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Tracks what has happened to one group since the cluster last settled, so that invariants L2
+/// Tracks what has happened to one resource group since the cluster last settled, so that invariants L2
 /// (<c>no-needless-fencing</c>) and L5 (<c>no-needless-demotion</c>) can tell whether a stop or move had a cause.
 /// </summary>
 /// <remarks>
-/// A <c>RecentCauseTracker</c> holds the nodes on which a cause is in force, or was since the cluster last settled.
-/// <c>SetActive</c> sets the former, and <c>Mark</c> records a momentary cause. <c>IsRecent</c> tests whether the
-/// cluster has not settled since a time.
+/// "Recent" means that the cluster has not settled since, and so may still be reacting. A "member" here is a resource
+/// of the group, not a node. A "disturbance" is a member's failure, death or migration, or a misbehaving agent.
 /// </remarks>
 internal sealed class GroupChangeTracker(IServiceTruth truth, int groupIndex)
 {
     private readonly SettlingTracker _settling = truth.Exemptions.Settling;
+
+    // Each of these holds the nodes on which a condition is true now, or was recently. The properties below say which.
     private readonly RecentCauseTracker _locations = new(truth.Exemptions.Settling);
     private readonly RecentCauseTracker _failedOn = new(truth.Exemptions.Settling);
     private readonly RecentCauseTracker _outOfScope = new(truth.Exemptions.Settling);
@@ -32,8 +33,8 @@ internal sealed class GroupChangeTracker(IServiceTruth truth, int groupIndex)
     // Whether, at the last check, a member had too many instances or a missing one.
     private bool _hasWrongInstances;
 
-    // Whether, at the last check, a failure could still expire while its node had power but no quorum. That is how a
-    // restart of the node's daemon looks from outside.
+    // Whether, at the last check, a member had an unexpired failure on a node that had power but no quorum. The node's
+    // daemon may then be restarting, which begins the failure-timeout anew.
     private bool _mayBeRestartingDaemon;
 
     // A hash of the results of the date conditions at the last check.

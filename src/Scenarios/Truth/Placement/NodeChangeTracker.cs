@@ -9,9 +9,10 @@ namespace Ocf.Scenarios;
 /// (<c>no-needless-fencing</c>) and L5 (<c>no-needless-demotion</c>) can tell whether a stop or move had a cause.
 /// </summary>
 /// <remarks>
-/// A <see cref="RecentCauseTracker"/> holds two sets. <c>Active</c> has the nodes on which a cause is in force, and
-/// <c>ActiveOrRecent</c> also those on which it was since the cluster last settled. <c>RecordCauseEnded</c> records a
-/// momentary cause.
+/// A "cause" is a condition that justifies a stop or a move, such as a lost node. Each cause has a
+/// <see cref="RecentCauseTracker"/>. Its <c>Active</c> nodes have the cause now, and its <c>ActiveOrRecent</c> nodes
+/// have had it at some time since the cluster last settled. <c>RecordCauseEnded</c> records a cause that lasts only a
+/// moment, such as a join: it adds the nodes to <c>ActiveOrRecent</c> without making them <c>Active</c>.
 /// <para>
 /// A node "arrives" when it becomes available to resources, which may draw them to it. A node on "probation" was fenced
 /// for bad links or a slow processor, and stays out of the cluster until it has been healthy for a while. A node is
@@ -64,7 +65,10 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
     /// <summary>The nodes that have had quorum and their storage.</summary>
     public NodeSet Present => _present.ActiveOrRecent;
 
-    /// <summary>The nodes of <see cref="Present"/> that may have just become available.</summary>
+    /// <summary>
+    /// The nodes of <see cref="Present"/> that may have just become available. Besides the recorded arrivals, these are
+    /// the nodes that may have recovered from being degraded or lagging, and those that a command has freed.
+    /// </summary>
     public NodeSet Arrived =>
         (_arrived.ActiveOrRecent | Degraded | Lagging | truth.Exemptions.Commands.FreedNodes) & Present;
 
@@ -105,6 +109,7 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
         }
     }
 
+    /// <summary>Brings all causes up to date with the current state of the run.</summary>
     public void Update()
     {
         var present = NodeSet.Empty;
@@ -130,15 +135,18 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
             TrackUnverifiedStart(node);
         }
 
+        // A node arrives when it gains quorum and storage, stops being unsteady, or recovers its health.
         var newlyPresent = present - _present.Active;
         var steadyAgain = _unsteady - unsteady;
         var healthyAgain = _lost.Active & (present - unhealthy);
         _arrived.RecordCauseEnded(newlyPresent | steadyAgain | healthyAgain);
         _unsteady = unsteady;
+
         if (!truth.AreSwitchesHealthy) _deviceFaultyAt = truth.Now;
         TrackStorageAnswers();
         TrackAdmissions();
         TrackLaggingNodes();
+
         _present.SetActive(present);
         _lost.SetActive((truth.Cluster.AllNodes - present) | unhealthy);
 
@@ -148,9 +156,9 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
     }
 
     /// <summary>
-    /// Returns the members on which the node's quorum would rest after the pending leaves. A node that its watchdog
-    /// would reset stops its resources before a leave costs it the quorum. Returns null without such a watchdog, or if
-    /// no member is leaving.
+    /// Returns the healthy nodes that will remain in the node's view after the pending leaves. A node that its watchdog
+    /// would reset stops its resources in advance, if the remaining nodes lack the quorum. Returns null if the node has
+    /// no such watchdog, or if no member is leaving.
     /// </summary>
     public NodeSet? FindRemainingMembers(NodeId node)
     {
@@ -161,7 +169,9 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
         // A plain watchdog resets its node on the loss of quorum, unlike one that serves a poison pill.
         var hasPlainWatchdog = truth.Cluster.FindWatchdog(node) is { IsPoisonPill: false };
         if (!hasPlainWatchdog) return null;
-        return (view.Nodes + node - leaving - truth.Exemptions.Commands.Leaving).Where(truth.IsWell);
+        // The node itself is added, because a remote node is not among the members of its view.
+        var remaining = view.Nodes + node - leaving - truth.Exemptions.Commands.Leaving;
+        return remaining.Where(truth.IsWell);
     }
 
     /// <summary>Returns a member's own view, or the view to which a remote node is attached.</summary>
@@ -226,13 +236,15 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
             && each.Target == node
             && truth.Now - each.Time <= truth.Cluster.Properties.FencingTimeout.Ticks);
         if (mayHavePendingFencing) return true;
+
+        // A degraded member may also be the reason.
         var degraded = truth.Cluster.MemberNodes.Where(each => truth.IsUp(each) && truth.WellSince(each) is null);
         return !degraded.IsEmpty;
     }
 
     /// <summary>
-    /// Returns whether probation is justified. It follows a fencing and lasts ten tokens after the fault, doubled by
-    /// each relapse.
+    /// Returns whether probation is justified. Probation follows a fencing, and lasts for a while after the node's last
+    /// fault has ended. That time is <see cref="ProbationTokens"/> tokens, doubled for each fencing of the node.
     /// </summary>
     private bool MayBeOnProbation(NodeId node)
     {
@@ -253,8 +265,12 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
     /// </summary>
     private void TrackUnverifiedStart(NodeId node)
     {
+        // A start is finished once the node has had quorum in its current incarnation. After that, a node that is
+        // already marked has its mark renewed, but no node is newly marked.
         var hasFinishedStart = _quorateIncarnation[node.Index] == truth.LifeOf(node);
         if (hasFinishedStart && !StorageUnverified.Contains(node)) return;
+
+        // Only a device that leaves the power on, such as one that cuts storage, is asked for the node's access.
         if (truth.IsUp(node) && !truth.AreSwitchesHealthy && truth.Cluster.Fencing.Any(each => each.LeavesPower))
             _storageUnverified.RecordCauseEnded(
                 NodeSet.Of(node), lingerTime: truth.Cluster.Fencing.Max(each => each.Timeout));
@@ -270,7 +286,8 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
         var lagging = NodeSet.Empty;
         foreach (var node in truth.Cluster.AllNodes)
         {
-            var runsOldRevision = truth.ChangeOn(node) < (int)truth.Cluster.Agreed.Number && truth.IsUp(node);
+            var appliedRevision = truth.ChangeOn(node);
+            var runsOldRevision = appliedRevision < (int)truth.Cluster.Agreed.Number && truth.IsUp(node);
             if (runsOldRevision && (_lagging.Active.Contains(node) || truth.HasFileFault(node))) lagging += node;
         }
         _lagging.SetActive(lagging);

@@ -38,6 +38,7 @@ internal sealed class PlacementRuleEvaluator(
     /// </summary>
     public bool? MayForbid(ResourceGroup group, NodeId node, Role role)
     {
+        // A promotion ban is an attribute that keeps a group from being promoted on a node.
         var isForbidden = IsUnhealthy(node) | (role == Role.Promoted && HasPromotionBan(group, node));
         foreach (var ticket in cluster.Tickets.Where(each => group.Has(each.Resource) && AppliesToRole(each.Role)))
             isForbidden |= IsTicketMissing(ticket);
@@ -103,10 +104,13 @@ internal sealed class PlacementRuleEvaluator(
     /// <summary>Returns whether the date condition holds at that time, or null if it uses an unknown part.</summary>
     public static bool? Evaluate(DateCondition date, long unixSeconds)
     {
-        // Without a specification, the condition is a period from Start to End. A null bound is open: comparing with
-        // null gives false, so the negated comparison gives true.
+        // Without a specification, the condition is a period from Start to End. A null bound is open, because a
+        // comparison with null is false.
         if (date.Specification is not { } specification)
-            return !(unixSeconds < date.Start) && !(unixSeconds > date.End);
+        {
+            var isOutsidePeriod = unixSeconds < date.Start || unixSeconds > date.End;
+            return !isOutsidePeriod;
+        }
 
         // A specification gives a range for parts of the date, such as hours 9 to 16. All must match.
         var time = DateTimeOffset.FromUnixTimeSeconds(unixSeconds);

@@ -3,8 +3,8 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Extends the recovery deadline for groups whose configured timeouts, monitor intervals or slow agents delay their
-/// recovery.
+/// Used by the test oracle, which demands that the cluster recovers within a deadline after the last fault. This class
+/// extends the deadline for groups whose configured timeouts, monitor intervals or slow agents delay their recovery.
 /// </summary>
 internal sealed class RecoveryDeadlineExtension(ITruth truth)
 {
@@ -15,9 +15,9 @@ internal sealed class RecoveryDeadlineExtension(ITruth truth)
     private long _graceDeadline;
 
     /// <summary>
-    /// Returns a description of what is overdue, or null. Groups that have time left are ignored. If a check has found
-    /// nothing overdue, nothing is reported for the next minute. The reason is that a stop may time out this late and
-    /// get its node fenced, and the node's other groups must then recover once more.
+    /// Returns a description of what has not recovered in time, or null. Groups that have time left are ignored. After
+    /// a check that has found nothing overdue, nothing is reported for a minute. During an extension, a group's stop
+    /// may time out and get its node fenced, and the node's other groups then need time to recover once more.
     /// </summary>
     /// <param name="sinceLastFault">The time since the last fault.</param>
     /// <param name="findMissing">Describes what the given groups lack to have recovered, or returns null.</param>
@@ -41,6 +41,8 @@ internal sealed class RecoveryDeadlineExtension(ITruth truth)
             if (sinceLastFault <= MaxWaitsPerRecovery * restartTime) return true;
         }
 
+        // Related groups are this group and those that constraints join to it. A resource is disturbed if it has ever
+        // failed, died or begun to migrate, or if its agent has misbehaved.
         var relatedResources = RelatedGroups.Find(group, truth.Cluster).SelectMany(each => each.Members);
         return relatedResources.Any(resource =>
             truth.Resource(resource.Index).IsDisturbed

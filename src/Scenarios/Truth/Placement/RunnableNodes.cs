@@ -6,14 +6,13 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Defines where a group "can run" for invariant L1 (<c>converges</c>): on the nodes of the working core that are not
-/// ruled out by the configuration, an operator or a failure. A node that cannot arm its watchdog is ruled out, because
-/// nothing that it ran could be recovered. A group that depends on other resources can run only once those resources
-/// run, and they are checked separately.
+/// Computes the nodes on which a resource group can run. Invariant L1 (<c>converges</c>) demands that a group runs if
+/// there is such a node.
 /// </summary>
 /// <remarks>
-/// The working core is the set of healthy, fully connected nodes that should have quorum. <c>MayForbid</c> returns null
-/// if it cannot tell, and such a node is not ruled out here.
+/// The candidates are the "working core": the healthy, fully connected nodes that should have quorum. A candidate is
+/// ruled out by the configuration, by an operator's command or by a failure. A group that depends on other resources
+/// can run only where those resources already run; whether they should run is checked separately.
 /// </remarks>
 internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, PlacementRuleEvaluator rules)
 {
@@ -23,19 +22,21 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, Placement
     /// <summary>Returns the nodes on which the group can run now; none if it is not meant to run.</summary>
     public NodeSet FindForGroup(ResourceGroup group)
     {
-        // A group also counts if the last command enables it, but an earlier disable may still take effect after that.
+        // "Wanted" means enabled. "In doubt" means that the last command enables the group, but an earlier disable may
+        // still take effect after it. Both cases count.
         var shouldRun = truth.IsWanted(group.Index) || _simulatorTruth?.IsWantedInDoubt(group.Index) == true;
 
         // StartedMembers is the number of members before the first one whose own target-role is Stopped.
         if (!shouldRun || group.StartedMembers == 0 || truth.Cluster.Properties.StopAllResources) return NodeSet.Empty;
         if (IsHeldByMaintenance(group)) return NodeSet.Empty;
         var nodes = FilterByColocations(group, Role.Started, FindAcceptingNodes(group));
+        // Each mandatory order needs the resource that comes first in it, the prerequisite, to be running.
         foreach (var order in PlacementInfluences.FindPrerequisiteOrders(group, truth.Cluster))
         {
             if (order.Kind != OrderKind.Mandatory) continue;
             var prerequisiteNodes = FindPrerequisiteNodes(order);
-            var first = truth.Cluster.Groups[truth.Cluster.FindGroupWith(order.First)];
-            var lacksCloneMin = first.CloneOptions is { } clone && prerequisiteNodes.Count < clone.Min;
+            var prerequisite = truth.Cluster.Groups[truth.Cluster.FindGroupWith(order.First)];
+            var lacksCloneMin = prerequisite.CloneOptions is { } clone && prerequisiteNodes.Count < clone.Min;
             if (lacksCloneMin) return NodeSet.Empty;
             if (prerequisiteNodes.IsEmpty) nodes = NodeSet.Empty;
 
@@ -63,8 +64,9 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, Placement
         var active = nodes & truth.ActiveOn(group.Members[^1].Index);
         // An outdated copy of a database is rightly not promoted.
         if (truth is IServiceTruth services) active &= services.GetPromotionCandidates(group);
-        return FilterByColocations(
-            group, Role.Promoted, active.Where(node => rules.MayForbid(group, node, Role.Promoted) != true));
+        // MayForbid returns null if it cannot evaluate the placement rules. The node is not ruled out then.
+        var allowedByRules = active.Where(node => rules.MayForbid(group, node, Role.Promoted) != true);
+        return FilterByColocations(group, Role.Promoted, allowedByRules);
     }
 
     /// <summary>Returns the nodes on which a resource that comes first in the order has the required role.</summary>
@@ -117,8 +119,10 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, Placement
     private bool AcceptsGroup(NodeId node, ResourceGroup group)
     {
         if (!NodeLocationRules.Allows(truth.Cluster, group, node)) return false;
+        // MayForbid returns null if it cannot evaluate the placement rules. The node is not ruled out then.
         if (rules.MayForbid(group, node, Role.Started) == true) return false;
         if (truth.IsStandby(node) || _simulatorTruth?.IsInMaintenance(node) == true) return false;
+        // Nothing could be recovered from a node that cannot arm its watchdog.
         if ((truth as IServiceTruth)?.HasBrokenWatchdog(node) == true) return false;
         if (group.Members.Any(each => IsExcludedFrom(each, node))) return false;
         var runsThere = truth.ActiveOn(group.Members[^1].Index).Contains(node);
@@ -153,8 +157,9 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, Placement
     }
 
     /// <summary>
-    /// Maps a group's id to its last member. A dependent needs the whole group, and a lost ticket may freeze a group
-    /// that runs only partly.
+    /// Maps a group's id to the id of its last member, and returns any other id unchanged. A dependent resource needs
+    /// the whole group to run, which is the case only where the last member runs. A group can stay partly started, for
+    /// example when the loss of a ticket freezes it.
     /// </summary>
     private string GetLastMemberId(string id)
     {

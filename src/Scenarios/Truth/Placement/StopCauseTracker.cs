@@ -9,13 +9,13 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// Tracks the legitimate reasons to stop a group, other than its node's loss of quorum, so that checkers can report a
 /// stop without a cause. A cause counts while it is in force, and afterwards until the cluster has settled
-/// (<see cref="SettlingTracker"/>).
+/// (<see cref="SettlingTracker"/>). "Recent" means since the cluster last settled.
 /// </summary>
 /// <remarks>
-/// A ticket is either granted by an operator, and is then an attribute in the replicated state, or arbitrated, and is
-/// then leased from the arbiters. A node "arrives" when it becomes available to resources. It is "lagging" if it cannot
-/// apply the newest cluster file, and "unsteady" if it was fenced often within an hour. "Recent" means since the
-/// cluster last settled.
+/// <see cref="Update"/> collects the causes: those of nodes in <see cref="Nodes"/>, those of each group in a
+/// <see cref="GroupChangeTracker"/>, and those of attributes and tickets in this class. A checker that sees a stop then
+/// asks <see cref="HasStopCause"/>. For example, if a group stops on n1 just after n2 has joined, the stop has a cause
+/// if the group scores higher on n2.
 /// </remarks>
 internal sealed class StopCauseTracker(IServiceTruth truth)
 {
@@ -28,7 +28,8 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
     private readonly Dictionary<string, long> _ticketChangedAt = [];
     private readonly Dictionary<string, long> _ticketRevokedAt = [];
 
-    // The arbitrated tickets whose lease some node has ever held.
+    // The tickets that the arbiters have ever leased to some node. Other tickets are granted by an operator, and are
+    // stored as attributes in the replicated state.
     private readonly HashSet<string> _everLeasedTickets = [];
 
     // The tickets that are revoked now.
@@ -39,7 +40,7 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
 
     public NodeChangeTracker Nodes { get; } = new(truth);
 
-    /// <summary>Whether anything has happened that a scheduler may answer with a move.</summary>
+    /// <summary>Whether anything has happened recently that may make the scheduler move a group.</summary>
     public bool MayCauseMove => Nodes.HasChanged || _attributeSetAt.Values.Any(_settling.IsRecent)
         || truth.Cluster.Groups.Any(each => HasGroupChanged(each) || GetGroupTracker(each).HasUnknownDate);
 
@@ -105,9 +106,11 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
     /// <summary>Returns whether all resources may leave the node, because of its failures.</summary>
     public bool MayBeEvacuated(NodeId node)
     {
+        // A lagging node is one that cannot apply the newest cluster file.
         if ((Nodes.Degraded | Nodes.Lagging).Contains(node) || RequiresFencing(node)) return true;
 
-        // Resources merely prefer other nodes to an unsteady one, so they leave it only when something else changes.
+        // An unsteady node was fenced often within an hour. Resources merely prefer other nodes to it, so they leave it
+        // only when something else changes.
         if (Nodes.Unsteady.Contains(node) && MayCauseMove) return true;
         return truth.Cluster.Resources.Any(each => each.OnFail.Has(OnFail.Standby) && HasFailed(each, node));
     }
@@ -128,7 +131,8 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
     }
 
     /// <summary>
-    /// Returns whether a command, an edit, a failure, a ticket or a rule has changed where the group can run.
+    /// Returns whether a command, an edit, a failure, a ticket or a rule has changed where the group can run. The group
+    /// is "disturbed" if a member has failed, died, migrated or had too many instances, or its agent has misbehaved.
     /// </summary>
     public bool HasGroupChanged(ResourceGroup group) =>
         truth.Exemptions.Commands.WasRecentlyChanged(group.Index)
@@ -151,8 +155,10 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
 
     /// <summary>Returns whether the group must leave the node, regardless of what other nodes offer.</summary>
     private bool HasDirectStopCause(ResourceGroup group, NodeId node) =>
+        // An operator's command may move the group off the node.
         truth.OrderedOff(group.Index).Contains(node)
         || GetGroupTracker(group).IsDisturbed
+        // The group ran on the node without the quorum of its 'quorum-scope'.
         || GetGroupTracker(group).OutOfScope.Contains(node)
         || MayBeEvacuated(node)
         || HasChangedRule(group)
@@ -176,13 +182,18 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
     /// so starts nothing. A group runs only as a whole, so its started members are stopped. See scenario
     /// <c>a-half-started-group-leaves-a-node-whose-fence-device-errs</c>.
     /// </summary>
-    private bool IsHalfStarted(ResourceGroup group, NodeId node) => Nodes.StorageUnverified.Contains(node)
-        && group.StartedMembers > 1 && !truth.ActiveOn(group.Members[group.StartedMembers - 1].Index).Contains(node);
+    private bool IsHalfStarted(ResourceGroup group, NodeId node)
+    {
+        // StartedMembers is the number of members that are configured to run, counted from the first.
+        if (!Nodes.StorageUnverified.Contains(node) || group.StartedMembers <= 1) return false;
+        var lastMemberToStart = group.Members[group.StartedMembers - 1];
+        return !truth.ActiveOn(lastMemberToStart.Index).Contains(node);
+    }
 
     /// <summary>
-    /// Returns whether another node may take the group over: one that has just become available, and scores more than
-    /// this node plus the stickiness. A node with an equal score takes it only to spread the load, which requires other
-    /// groups and a change among them.
+    /// Returns whether another node may take the group over. A node that has just arrived (become available to
+    /// resources) may do so if it scores more than this node plus the stickiness. With an equal score, the group moves
+    /// only to spread the load.
     /// </summary>
     private bool MayLoseToOtherNode(ResourceGroup group, NodeId node)
     {
@@ -200,7 +211,8 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
             newCandidates.Where(other => ComputeScore(group, other) > currentScore || currentScore == Score.Infinity);
         if (!betterCandidates.IsEmpty) return true;
 
-        // Otherwise the group moves only to spread the load.
+        // With equal scores the group moves only to spread the load. That requires other groups, and a reason to place
+        // the groups anew: a new candidate, a node that has arrived, or another group that may have moved.
         var otherGroups = truth.Cluster.Groups.Where(each => each.Index != group.Index).ToList();
         if (candidates.IsEmpty || otherGroups.Count == 0) return false;
         return !newCandidates.IsEmpty || !Nodes.Arrived.IsEmpty || otherGroups.Exists(MayHaveMoved);
@@ -216,17 +228,25 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
                 _attributeSetAt[knownName] = truth.Now;
         foreach (var (name, value) in changed.Changes)
         {
+            // A ticket that an operator grants is stored as an attribute whose Owner is the ticket's name.
             var isTicket = name == AttributeName.Ticket(name.Owner);
             if (isTicket) RecordTicketChange(name.Owner, isRevoked: value != AttributeName.Granted);
             else _attributeSetAt[name.Name] = truth.Now;
         }
 
-        if (changed is not { IsWhole: true, IsCurrent: true }) return;
+        var isCurrentSnapshot = changed is { IsWhole: true, IsCurrent: true };
+        if (isCurrentSnapshot) RecordMissingTicketsAsRevoked(changed);
+    }
 
-        // A ticket that an operator grants counts as revoked if the current snapshot lacks it, provided that its group
-        // may have run somewhere.
-        foreach (var ticket in truth.Cluster.Tickets
-            .Where(each => truth.Cluster.FindArbitratedTicket(each.Ticket) is null))
+    /// <summary>
+    /// Records a revocation for each operator-granted ticket that the snapshot of the attributes lacks, provided that
+    /// the ticket's group may have run somewhere.
+    /// </summary>
+    private void RecordMissingTicketsAsRevoked(AttributesChanged changed)
+    {
+        var operatorGrantedTickets =
+            truth.Cluster.Tickets.Where(each => truth.Cluster.FindArbitratedTicket(each.Ticket) is null);
+        foreach (var ticket in operatorGrantedTickets)
         {
             var name = AttributeName.Ticket(ticket.Ticket);
             var isMissing = changed.Changes.All(each => each.Name != name);
@@ -243,7 +263,8 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
                 _revokedTickets.Remove(ticket);
 
                 // A mere renewal of the lease is not a change.
-                if (_everLeasedTickets.Add(ticket) || IsRecent(_ticketRevokedAt, ticket))
+                var isFirstLease = _everLeasedTickets.Add(ticket);
+                if (isFirstLease || IsRecent(_ticketRevokedAt, ticket))
                     RecordTicketChange(ticket, isRevoked: false);
             }
             else if (_everLeasedTickets.Contains(ticket))

@@ -41,9 +41,10 @@ internal sealed class WorkingCoreFinder(ITruth truth)
     {
         var runningNodes = (truth.Cluster.MemberNodes - truth.RemovedNodes).Where(truth.IsUp);
         foreach (var node in runningNodes)
-            if (GetQuorumBasis(
-                runningNodes.Where(other => other == node || !truth.AreCutForGood(node, other))) != Claim.None)
-                return true;
+        {
+            var reachableNodes = runningNodes.Where(other => other == node || !truth.AreCutForGood(node, other));
+            if (GetQuorumBasis(reachableNodes) != Claim.None) return true;
+        }
 
         // The core can be entitled to quorum where the larger sets above are not, such as by sharing a quorate view.
         return !Find().IsEmpty;
@@ -56,6 +57,8 @@ internal sealed class WorkingCoreFinder(ITruth truth)
         foreach (var node in truth.Cluster.MemberNodes - truth.RemovedNodes)
             if (truth.IsWell(node))
                 healthy += node;
+
+        // Each healthy node yields a candidate for the core: the node and the healthy nodes in contact with it.
         var core = NodeSet.Empty;
         foreach (var node in healthy)
         {
@@ -84,9 +87,9 @@ internal sealed class WorkingCoreFinder(ITruth truth)
     }
 
     /// <summary>
-    /// Returns whether the nodes outside the core leave no doubt about the correct view. That holds if none of them is
-    /// poorly connected to the core, or if exactly one is, and to every member of the core. In the second case,
-    /// <paramref name="degraded"/> receives that node.
+    /// Returns whether the nodes outside the core leave no doubt about the correct view. There are two such cases:
+    /// either no outsider is poorly connected to any member of the core, or exactly one outsider is poorly connected to
+    /// all of them. In the second case, <paramref name="degraded"/> receives that outsider.
     /// </summary>
     public bool IsDegradedSetUnambiguous(NodeSet core, out NodeSet degraded)
     {
@@ -108,7 +111,7 @@ internal sealed class WorkingCoreFinder(ITruth truth)
     }
 
     /// <summary>
-    /// Returns whether the outsider is up, and is neither disconnected from the member nor healthy and in contact.
+    /// Returns whether the outsider is running and can reach the member, but is unhealthy or has a lossy or slow link.
     /// </summary>
     private bool IsPoorlyConnected(NodeId outsider, NodeId member)
     {
@@ -139,6 +142,7 @@ internal sealed class WorkingCoreFinder(ITruth truth)
             truth.AreInContact(one, other) || truth.AreCutForGood(one, other);
     }
 
+    /// <summary>Returns the strongest reason why these nodes should have quorum.</summary>
     private Claim GetQuorumBasis(NodeSet group)
     {
         if (group.IsEmpty) return Claim.None;

@@ -39,6 +39,7 @@ internal sealed class ExhaustiveOptions
         foreach (var option in dependentOptions.Prepend(_exhaustive)) command.Add(option);
         command.Validators.Add(result =>
         {
+            // "Implicit: false" means that the option was written on the command line.
             if (result.GetResult(_exhaustive) is { Implicit: false } && result.GetValue(_exhaustive))
                 output.ValidateForExhaustive(result, isShard: result.GetResult(_shard) is { Implicit: false });
             else if (Array.Find(dependentOptions, each => result.GetResult(each) is { Implicit: false })
@@ -58,6 +59,8 @@ internal sealed class ExhaustiveOptions
         Terminal terminal,
         CancellationToken stop)
     {
+        // Origin is set if the cluster was imported from Pacemaker. In a two-node cluster, Pacemaker gives neither node
+        // a head start when both fence each other, so Ocf's head start (the "pair lead") is turned off.
         var cluster = RehearsedCluster.Prepare(
             input.Source.Cluster, knownTimes with { DisablesPairLead = input.Origin is not null });
         if (cluster.RunningServices.Count == 0)

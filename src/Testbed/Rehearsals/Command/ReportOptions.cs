@@ -6,6 +6,7 @@ using Ocf.Configuration;
 namespace Ocf.TestbedCli;
 
 /// <summary>The options of <c>ocf rehearse</c> that say how its result is judged and where it goes.</summary>
+/// <remarks>The report of a rehearsal has one "row" for each pair of a fault and a service.</remarks>
 internal sealed class ReportOptions(Terminal terminal)
 {
     /// <summary>
@@ -53,7 +54,8 @@ internal sealed class ReportOptions(Terminal terminal)
     /// </summary>
     public void ValidateForExhaustive(CommandResult result, bool isShard)
     {
-        if (result.GetResult(_accept) is not null || result.GetResult(_format)?.Tokens is [{ Value: "failures" }])
+        var asksForFailuresFormat = result.GetResult(_format)?.Tokens is [{ Value: "failures" }];
+        if (result.GetResult(_accept) is not null || asksForFailuresFormat)
             result.AddError("--exhaustive has no --accept and no '-o failures'; a plain rehearsal has them");
         if (isShard && result.GetResult(_timelines) is not null)
             result.AddError("a shard writes no timelines; 'ocf sim merge --results DIR' does");

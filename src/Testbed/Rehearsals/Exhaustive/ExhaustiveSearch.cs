@@ -9,9 +9,13 @@ using Ocf.Sim.Coyote;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Fills a <see cref="FaultMatrix"/>, distributing its cells over threads and shards. Within each cell, an engine of
-/// Coyote (a systematic testing library) tries the second fault at every moment, and then every further fault likewise.
+/// Fills a <see cref="FaultMatrix"/>, which has a cell for each single fault and for each pair of a first and a second
+/// fault. The cells are distributed over threads and shards (the parts of a search that run in separate processes).
 /// </summary>
+/// <remarks>
+/// Within each cell, Coyote (a systematic testing library) tries the second fault at every moment, and then every
+/// further fault likewise. <c>space.Depth</c> is the largest number of faults in one sequence.
+/// </remarks>
 /// <param name="timeLimit">The time after which no new run starts; null for no limit.</param>
 internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpan? timeLimit, CancellationToken stop)
 {
@@ -35,10 +39,14 @@ internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpa
                 $"this cluster has {space.Faults.Count} faults and commands, and at most {MaxFaults} are combined; "
                 + "use '--faults 1', or rehearse a file with one service of each kind");
         var faults = SurveySettledCluster();
+
+        // A fault gets no row of its own if it has no target, or if a symmetric fault (SameAs) stands for it.
+        // faults[i] describes space.Faults[i].
         var firstFaults = space.Faults.Where((_, i) => faults[i] is { CanBeFirst: true, SameAs: null }).ToList();
-        // Single faults come first, so that a search which is cut short has them.
         SearchedFault?[] secondFaults = [.. space.Depth > 1 ? space.Faults : []];
         var singleFaults = firstFaults.Select(first => (First: first, Second: (SearchedFault?)null));
+
+        // Single faults come first, so that a search which is cut short has them.
         var pairs = singleFaults.Concat(firstFaults.SelectMany(_ => secondFaults, (first, second) => (first, second)));
         var pairsOfShard = shard.SelectItems(pairs).ToList();
         var cells = new List<MatrixCell>();
@@ -46,6 +54,7 @@ internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpa
         using (PosixSignalRegistration.Create(PosixSignal.SIGINT, OnInterrupt))
         using (var progress = new ProgressLine(terminal, pairsOfShard.Count))
         {
+            // Explore the cells in parallel, and collect the results in the order of the pairs.
             OrderedWork<(SearchedFault First, SearchedFault? Second), MatrixCell>.Run(
                 pairsOfShard, each => ExploreCell(each.First, each.Second), cell =>
                 {
@@ -81,7 +90,8 @@ internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpa
         // A sequence without faults only waits until the cluster has settled.
         foreach (var seed in seeds.All())
         {
-            var emptySequence = new FaultSequence(space, [null], _ => 0) { OnFirstCalm = RecordSettledState };
+            var emptySequence =
+                new FaultSequence(space, leadingFaults: [null], choose: _ => 0) { OnFirstCalm = RecordSettledState };
             emptySequence.Execute(seed);
         }
 
@@ -107,12 +117,13 @@ internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpa
         var cell = new MatrixCell(first.Name, second?.Name);
         try
         {
+            // Exhausted means that every sequence of the cell has run.
             cell.Exhausted =
                 !IsTimeUp && seeds.All().All(seed => CoyoteSearch.RunExhaustively(choose => RunSequence(seed, choose)));
         }
         catch (OperationCanceledException) when (!stop.IsCancellationRequested)
         {
-            // The time limit has expired. The cell stays marked as not exhausted.
+            // The time limit has expired, or the user has pressed Ctrl-C. The cell stays marked as not exhausted.
         }
 
         return cell;
@@ -126,7 +137,10 @@ internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpa
         }
     }
 
-    /// <summary>Describes the cases that the search treats as equivalent, and so runs only once.</summary>
+    /// <summary>
+    /// Describes the cases that the search treats as equivalent, and so runs only once. A text of the form "all X, to
+    /// Y" means that all cases X are assumed to be equal to the case Y.
+    /// </summary>
     private IEnumerable<string> DescribeEquivalences(MatrixFault[] faults)
     {
         yield return $"all latencies, durations and orders of messages, to those of --seeds {seeds}";

@@ -13,9 +13,7 @@ namespace Ocf.TestbedCli;
 /// <remarks>
 /// Each fault has a name, a title, and scenario steps in YAML. <c>LastingSteps</c> stay in force until the rehearsal
 /// repairs the fault, and <c>TransientSteps</c> end by themselves. <c>IsApplicable</c> is false while the fault would
-/// have no effect, and <c>Latency</c> is how long its effect may take. <c>RemovedNode</c> names the kind of fault and
-/// the single node that it keeps out of the cluster, for <see cref="NodeSymmetry"/>. <c>NodesKeptOff</c> are broken
-/// machines that a fence device cannot boot again.
+/// have no effect, and <c>Latency</c> is how long its effect may take.
 /// </remarks>
 internal sealed class FaultCatalog(RehearsedCluster rehearsed)
 {
@@ -51,6 +49,8 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
 
     private IEnumerable<SearchedFault> MachineFaults(NodeId node, string name)
     {
+        // NodesKeptOff are broken machines, which a fence device cannot boot again. RemovedNode marks a fault that
+        // keeps a single node out of the cluster: NodeSymmetry reads the kind of fault and the node from it.
         var power = new SearchedFault($"power-{name}", $"{name} loses power")
         {
             LastingSteps = [$"power-off: {name}"], NodesKeptOff = NodeSet.Of(node), RemovedNode = ("power", node),
@@ -146,6 +146,7 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
             };
         }
 
+        // Each pair of nodes has one link.
         var linkEndpoints = _nodes.Length > 2 ? _nodes.Select(NameOf).ToArray() : [];
         var links = linkEndpoints.SelectMany((_, i) => linkEndpoints.Skip(i + 1), (one, other) => (one, other));
         foreach (var (from, to) in links)
@@ -179,8 +180,11 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
         var sides = _nodes.Length > MaxNodesForAllSplits
             ? singles.Append(firstHalf.Aggregate((all, each) => all | each))
             : singles.Concat(pairs);
-        return sides.Where(side =>
-            2 * side.Count < _nodes.Length || (2 * side.Count == _nodes.Length && side.Contains(_nodes[0])));
+        return sides.Where(side => IsSmallerSide(side) || IsHalfWithFirstNode(side));
+
+        bool IsSmallerSide(NodeSet nodes) => 2 * nodes.Count < _nodes.Length;
+
+        bool IsHalfWithFirstNode(NodeSet nodes) => 2 * nodes.Count == _nodes.Length && nodes.Contains(_nodes[0]);
     }
 
     /// <summary>Lists the faults of what the nodes share: power, disks, fence devices, witnesses and sites.</summary>
@@ -223,8 +227,9 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
         };
 
     /// <summary>
-    /// Lists the faults of one service. Its <c>Victims</c> are the members that the rehearsal kills, and its
-    /// <c>LastMembers</c> are the last enabled members; there is one of each for every replica.
+    /// Lists the faults of one service. A service consists of groups of resources, one group for each replica. The
+    /// faults hit one resource in each group: <c>Victims</c> are the resources whose death takes longest to notice,
+    /// and <c>LastMembers</c> are the last enabled resources of the groups.
     /// </summary>
     private IEnumerable<SearchedFault> ServiceFaults(RehearsedService service)
     {
@@ -253,7 +258,7 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
                 Latency = service.Victims.Max(each => service.MonitorIntervalOf(each) + each.MonitorTimeout),
             };
             if (_nodes.Length == 1) continue;
-            // The standby demands the stop that is set to fail.
+            // Make the stop action fail, and then put the node in standby, so that the cluster tries to stop it.
             yield return new($"stop-{name}", $"{title} cannot be stopped")
             {
                 LastingSteps = [.. service.LastMembers.Select(each => FailResourceStep(each, node, "action: stop")),
@@ -335,6 +340,7 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
             };
     }
 
+    /// <summary>Returns the nodes on which the last enabled resource of any group of the service is active.</summary>
     private static NodeSet ActiveOn(RehearsedService service, IFacts facts) =>
         service.LastMembers.Aggregate(NodeSet.Empty, (all, each) => all | facts.ActiveOn(each.Index));
 

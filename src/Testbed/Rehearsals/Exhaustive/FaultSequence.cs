@@ -103,8 +103,8 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
     private bool HasRepairBegun => _repairAttempts > 0;
 
     /// <summary>
-    /// Whether the only fault of the sequence is still in force. Each fault is tried once on its own, for longer than
-    /// any timer runs.
+    /// Whether the sequence has only one fault, and that fault is not repaired yet. Such a run waits for longer than
+    /// any timer of the cluster, so that each fault's late effects are seen at least once.
     /// </summary>
     private bool IsLastingFaultAlone => !HasRepairBegun && _nextFault is null && _injected.Count == 1;
 
@@ -129,12 +129,17 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
         var run = ScenarioRunner.Run(
             scenario with { Steps = [.. scenario.Steps, step] }, seed,
             new RunOptions { StopAtFailure = false, Listener = Observe });
+
+        // A run that stopped before its next fault is discarded, unless it has already failed.
         var hasUninjectedFault = _nextFault is not null;
         if (hasUninjectedFault && run.Verdict != Verdict.Failed) return null;
         if (!HasRepairBegun) RecordUnrecoveredServices();
+
+        // Find the longest outage among the services that recovered without help.
         var downtimes =
             ExpectedServices.Except(_unrecovered).Select(service => (service, Time: Downtime(service))).ToList();
         var (longestDown, downtime) = downtimes.DefaultIfEmpty().MaxBy(each => each.Time);
+
         // A "remedy" event means that the simulated operator has followed the advice of a node's status.
         var needsCommand = _needsCommand || run.Story.Any(each => each.What.Kind == "remedy");
         var needWithoutCommand = _unrecovered.Count > 0 ? OperatorNeed.Repair : OperatorNeed.None;
@@ -152,6 +157,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
             LongestDown = downtime > TimeSpan.Zero ? longestDown.Id : null,
         };
 
+        // A failure belongs either to an invariant (Promise), whose result tells the cause, or to something else.
         BrokenInvariant ToBrokenInvariant(Failure failure) =>
             run.Promises.FirstOrDefault(each => each.Promise == failure.Promise) is { } result
                 ? new(failure.Id, Hazards.IsUnsafe(result.Promise), failure.Explanation)
@@ -192,8 +198,11 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
         _observer.Observe(world, changed);
         if (_run is null) return;
         if ((changed & (Aspect.Machines | Aspect.Resources | Aspect.Views)) != 0) _lastChange = Stage.Now;
+
+        // A broken machine must stay off, even if a fence device has just switched it on.
         var hasRevivedNode = (changed & Aspect.Machines) != 0 && !_keptOff.Where(Stage.Facts.HasPower).IsEmpty;
         if (hasRevivedNode) Stage.Schedule(Tick, PowerOffRevivedNodes);
+
         if (_transitions.Observe(world, Stage.Facts, changed) is not { } transition) return;
         _lastChange = _lastNewTransition = Stage.Now;
         if (_injected.Count > 0) OfferInjection($", when {transition}");
@@ -224,6 +233,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
     private bool CanInject(SearchedFault fault) => fault.IsApplicable(Stage.Facts)
         && (fault.LastingSteps.Count == 0 || !_injected.Exists(each => each.Fault == fault));
 
+    /// <summary>Lets the search pick a number below the count, and updates <see cref="NewChoicePoints"/>.</summary>
     private int Choose(int count)
     {
         var chosen = choose(count);
@@ -238,6 +248,8 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
         _isInjectionScheduled = false;
         _keptOff |= fault.NodesKeptOff;
         _lastChange = _lastNewTransition = Stage.Now;
+
+        // Lasting steps stay in force until the repair undoes them. Transient steps end by themselves.
         foreach (var text in fault.LastingSteps)
         {
             var verb = (DirectVerb)space.StepOf(text).Verb;
@@ -271,9 +283,16 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
         _lastPollTime = Stage.Now;
         // Stop at a fence loop: it never ends, and the rest of the run would reveal nothing more about the
         // configuration.
-        if (Stage is SimStage stage && stage.HasInvariantFailed(ServicesTestbed.NoFenceLoop)) Stage.Stop();
-        else if (_isInjectionScheduled || !IsCalm() || TryStartNextPhase()) AwaitCalm();
-        else _onFinished();
+        if (Stage is SimStage stage && stage.HasInvariantFailed(ServicesTestbed.NoFenceLoop))
+        {
+            Stage.Stop();
+            return;
+        }
+
+        var isReadyForNextPhase = !_isInjectionScheduled && IsCalm();
+        var isFinished = isReadyForNextPhase && !TryStartNextPhase();
+        if (isFinished) _onFinished();
+        else AwaitCalm();
     });
 
     /// <summary>
@@ -284,25 +303,34 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
     {
         var now = Stage.Now;
         var waits = space.Waits;
-        // Before the repair, keep waiting while the cluster still owes a recovery in spite of the faults.
+
+        // Before the repair, keep waiting while the cluster must still recover a service in spite of the faults.
         if (!HasRepairBegun && IsUnsatisfied(ServicesTestbed.ServedDuringFaults)) return false;
+
         // Busy is the longest wait. After it, the cluster counts as calm whatever the checks below would say.
         if (now - _lastNewTransition >= waits.Busy) return true;
         var isAnyNodeBusy =
             World.Nodes.Any(node => node.IsBooting || (node.IsHealthy && node.Agents.IsRunningNonMonitorAction));
         if (isAnyNodeBusy) return false;
+
+        // If everything is repaired and a service is still down, only the longest wait above ends the run. A hung call
+        // to a fence device may outlast the repair, so it is too early to conclude that a command is needed.
         var expected = HasRepairBegun ? ExpectedAfterRepair() : ExpectedServices;
         var isRecoveryPending = !expected.All(_observer.IsUp) || HasUnnoticedFailure();
-        // Use the longest wait before concluding that a command is needed: a hung device call may outlast the repair.
         if (isRecoveryPending && IsFullyRepaired()) return false;
+
         var wait = RequiredQuietTime(isRecoveryPending);
         // A fault may take some time to have any effect, so add the longest such latency.
         if (!HasRepairBegun) wait += _injected.Select(each => each.Fault.Latency).DefaultIfEmpty().Max();
         var isQuiet = now - _lastChange >= wait;
+
+        // A looping cluster is never quiet. It gets the extra time of a service that is down to show something new.
         var isOnlyRepeating = now - _lastNewTransition >= wait + waits.Down;
-        return now >= waits.Start && (isQuiet || isOnlyRepeating);
+        var hasStartupEnded = now >= waits.Start;
+        return hasStartupEnded && (isQuiet || isOnlyRepeating);
     }
 
+    /// <summary>Whether a resource has started or ended without any agent having reported that yet.</summary>
     private bool HasUnnoticedFailure() =>
         space.Cluster.Cluster.Resources.Any(each => !World.Truth.Resource(each.Index).UnnoticedChangeOn.IsEmpty);
 
@@ -318,13 +346,17 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
         var waits = space.Waits;
         if (IsLastingFaultAlone) return waits.Busy;
         if (!_observer.UncleanNodes.IsEmpty) return waits.Unfenced;
+        // Down is the wait while a recovery or a fencing may still come, and Up the wait while all is well.
         return isRecoveryPending || _observer.MayFenceLater ? waits.Down : waits.Up;
     }
 
     /// <summary>Returns whether the invariant would demand more of the cluster if the run ended now.</summary>
     private bool IsUnsatisfied(Promise invariant) => Stage is SimStage stage && stage.HasUnmetDemands(invariant);
 
-    /// <summary>Returns the services that should be up. Disabled ones count once all steps are reverted.</summary>
+    /// <summary>
+    /// Returns the services that should be up during the repair. Those that an operator has disabled count only once
+    /// all steps are reverted.
+    /// </summary>
     private IEnumerable<RehearsedService> ExpectedAfterRepair() =>
         _steps.Exists(each => each.Undo is not null) ? ExpectedServices : space.Cluster.RunningServices;
 
@@ -417,7 +449,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
 
         public override string ToString()
         {
-            // A hang that was never repaired still needs a duration, so give it one that outlasts the run.
+            // Some verbs, such as a hang, need a duration. If such a step was never reverted, let it outlast the run.
             var duration = Undo is not null && Kind?.For == UseOfFor.Needed ? "for: 24h, " : _durationText;
             return $"at: {TimeText.Write(at)}, {duration}{text}";
         }

@@ -6,9 +6,14 @@ using Ocf.Sim;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Writes the <c>--results</c> folder of an exhaustive rehearsal: the matrix, and for each cell a scenario and the
-/// timeline of its replay.
+/// Writes the <c>--results</c> folder of an exhaustive rehearsal, which tries every sequence of faults up to some
+/// length.
 /// </summary>
+/// <remarks>
+/// The results form a matrix with a row for each first fault and a column for each second fault. A cell covers all
+/// sequences that begin with those two. The folder gets an index page with the matrix, a page for each row, a scenario
+/// file for each cell's worst run, and a timeline page for the worst cells.
+/// </remarks>
 internal sealed partial class MatrixFolder(string folder, MatrixReport report)
 {
     /// <summary>
@@ -20,7 +25,7 @@ internal sealed partial class MatrixFolder(string folder, MatrixReport report)
     public static string ReplayCommandOf(string folder, string id) =>
         $"{CommandText.Program} sim run {CommandText.Quoted(Path.Combine(folder, $"{id}.yaml"))}";
 
-    /// <param name="timelines">The number of worst cells that get a page with every event.</param>
+    /// <summary>Writes all files. Only the <paramref name="timelines"/> worst cells get a timeline page.</summary>
     public void Save(int timelines, int jobs, Terminal terminal, CancellationToken stop)
     {
         // Delete old files, or the timeline of an earlier search would lie beside a new scenario of the same name.
@@ -31,11 +36,13 @@ internal sealed partial class MatrixFolder(string folder, MatrixReport report)
         // Cells that break an invariant get their full timeline first.
         var cellsByPriority = report.Failures.Select(each => each.Cell).Concat(ranked.Select(each => each.Cell));
         var idsWithTimeline = cellsByPriority.Select(report.IdOf).Distinct().Take(timelines).ToHashSet();
+
+        // Group the cells by row, each row in the order of the columns, and save the rows in parallel.
         var rows = ranked.OrderBy(each => report.NumberOf(each.Cell.Second)).ToLookup(each => each.Cell.First);
         using var progress = new ProgressLine(terminal, rows.Count);
+        var faultsWithRow = report.Matrix.Faults.Where(each => rows.Contains(each.Name));
         OrderedWork<MatrixFault, int>.Run(
-            report.Matrix.Faults.Where(each => rows.Contains(each.Name)), SaveRow,
-            done => progress.Advance("rows of timelines", done), jobs, stop);
+            faultsWithRow, SaveRow, done => progress.Advance("rows of timelines", done), jobs, stop);
         TextFile.Save(
             Path.Combine(folder, RehearsalFolder.IndexFile),
             page => new MatrixPage(report, page).WriteMatrix(hasRowPages: true));
@@ -62,16 +69,20 @@ internal sealed partial class MatrixFolder(string folder, MatrixReport report)
         TextFile.Save(Path.Combine(folder, $"{id}.yaml"), writer => writer.Write(text));
         var scenario = RehearsedCluster.ParseScenario(text);
         if (idsWithTimeline.Contains(id))
-            TimelineFile.WriteTo(
-                Path.Combine(folder, $"{id}.html"),
-                TimelineRun.Record(scenario, worst.Seed, withChanges: false) with { Repeat =
-                    ReplayCommandOf(folder, id) });
+        {
+            var timelinePath = Path.Combine(folder, $"{id}.html");
+            var timeline = TimelineRun.Record(scenario, worst.Seed, withChanges: false);
+            TimelineFile.WriteTo(timelinePath, timeline with { Repeat = ReplayCommandOf(folder, id) });
+        }
+
+        // Replay the run, and keep its key events (Story) from the first fault on. The faults of the sequence are the
+        // last steps of the scenario.
         var run = ScenarioRunner.Run(scenario, worst.Seed);
         var firstFaultIndex = scenario.Steps.Count - worst.Steps.Count;
         var firstFaultAction = run.Deeds.FirstOrDefault(each => each.Step.Index >= firstFaultIndex);
         var events = run.Story.Where(each => each.Time >= firstFaultAction?.At.Ticks).ToList();
-        return events.Take(MaxEvents).Select(each => Describe(each, scenario)).Distinct()
-            .Concat(events.Count > MaxEvents ? [$"and {events.Count - MaxEvents} more"] : []);
+        var lines = events.Take(MaxEvents).Select(each => Describe(each, scenario)).Distinct();
+        return lines.Concat(events.Count > MaxEvents ? [$"and {events.Count - MaxEvents} more"] : []);
     }
 
     private static string Describe(KeyEvent change, Scenario scenario) =>

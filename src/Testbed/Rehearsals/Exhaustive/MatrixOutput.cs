@@ -6,6 +6,10 @@ namespace Ocf.TestbedCli;
 /// <summary>
 /// Writes the result of an exhaustive rehearsal, and reads and combines its shards for <c>ocf sim merge</c>.
 /// </summary>
+/// <remarks>
+/// The result is a "fault matrix", in which each "cell" is one combination of faults. The work may be split among
+/// processes, each of which runs one "shard" of the cells. A matrix whose <c>Shard</c> is null is complete.
+/// </remarks>
 /// <param name="Folder">Null without <c>--results</c>.</param>
 /// <param name="Timelines">The number of worst cells that get a page with every event.</param>
 internal sealed record MatrixOutput(string? Format, string? Folder, int Timelines, int Jobs)

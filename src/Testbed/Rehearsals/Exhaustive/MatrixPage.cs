@@ -4,7 +4,8 @@ using static Ocf.TestbedCli.TimelinePage;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Writes an exhaustive rehearsal as HTML pages without scripts: the matrix, and one page for each of its rows.
+/// Writes an exhaustive rehearsal as HTML pages without scripts: the matrix, and one page for each of its rows. The
+/// matrix has a row for each first fault, and a column for each second fault. A cell shows the worst run of that pair.
 /// </summary>
 internal sealed class MatrixPage(MatrixReport report, TextWriter page)
 {
@@ -12,6 +13,7 @@ internal sealed class MatrixPage(MatrixReport report, TextWriter page)
 
     public static string FileOfRow(int number) => $"row-{number}.html";
 
+    /// <summary>Writes the main page: the verdict, the broken invariants, the matrix and the assumptions.</summary>
     /// <param name="hasRowPages">Whether the row pages are in the same folder, so that cells can link to them.</param>
     public void WriteMatrix(bool hasRowPages)
     {
@@ -37,6 +39,7 @@ internal sealed class MatrixPage(MatrixReport report, TextWriter page)
             """);
         foreach (var fault in _matrix.Faults.Where(each => each.CanBeFirst))
         {
+            // A fault that is assumed to equal another one has no cells. Its row only refers to that other fault.
             var cells = fault.SameAs is { } twin
                 ? $"<td class=\"twin\" colspan=\"{report.Columns.Count}\">as when {TitleOf(twin)}"
                 : string.Concat(report.Columns.Select(second => CellHtml(report.CellOf(fault, second), hasRowPages)));
@@ -53,6 +56,7 @@ internal sealed class MatrixPage(MatrixReport report, TextWriter page)
         page.WriteLine("</html>");
     }
 
+    /// <summary>Writes the page of one row, with a section for each cell.</summary>
     /// <param name="runs">The worst run of each cell, with its key events.</param>
     /// <param name="idsWithTimeline">The ids of the cells that have a page with every event.</param>
     public void WriteRow(
@@ -83,6 +87,7 @@ internal sealed class MatrixPage(MatrixReport report, TextWriter page)
     /// <summary>Returns a fault's title with its number, which also appears in the file names of its cells.</summary>
     private string Label(MatrixFault fault) => $"{report.NumberOf(fault.Name)}. {HtmlEncode(fault.Title)}";
 
+    /// <summary>Returns the title of the fault with that name. Fault numbers start at 1.</summary>
     private string TitleOf(string fault) => HtmlEncode(_matrix.Faults[report.NumberOf(fault) - 1].Title);
 
     private void WriteHead(string title) => page.WriteLine(RehearsalPage.RenderHead(title));

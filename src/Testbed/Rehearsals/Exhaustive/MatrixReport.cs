@@ -7,6 +7,10 @@ namespace Ocf.TestbedCli;
 /// Prepares a <see cref="FaultMatrix"/> for the text and HTML reports: it numbers the faults from 1, and describes each
 /// cell in words. A cell holds the results of all runs that begin with the same first (row) and second (column) fault.
 /// </summary>
+/// <remarks>
+/// The search has "exhausted" a cell when it has tried all of the cell's runs. A large search may be divided into
+/// "shards", each of which covers only some of the cells.
+/// </remarks>
 internal sealed class MatrixReport(FaultMatrix matrix)
 {
     /// <summary>The number of the column that has no second fault.</summary>
@@ -21,10 +25,14 @@ internal sealed class MatrixReport(FaultMatrix matrix)
     /// <summary>The characters that stand for cells, each with its CSS class and its meaning.</summary>
     public static IReadOnlyList<(string Signs, string Style, string Meaning)> Legend { get; } =
     [
-        (".", "none", "no downtime"), ("1-9", "time", "down for up to so many tens of seconds"),
+        (".", "none", "no downtime"),
+        ("1-9", "time", "down for up to so many tens of seconds"),
         ("+", "long", "for longer"),
-        ("r", "repair", "down until the faults are repaired"), ("o", "command", "and then needs a command"),
-        ("!", "broken", "an invariant of liveness fails"), ("X", "unsafe", "unsafe"), ("?", "open", "no verdict"),
+        ("r", "repair", "down until the faults are repaired"),
+        ("o", "command", "and then needs a command"),
+        ("!", "broken", "an invariant of liveness fails"),
+        ("X", "unsafe", "unsafe"),
+        ("?", "open", "no verdict"),
     ];
 
     public FaultMatrix Matrix => matrix;
@@ -32,6 +40,7 @@ internal sealed class MatrixReport(FaultMatrix matrix)
     /// <summary>The second fault of each column. The first column is null, for the first fault alone.</summary>
     public IReadOnlyList<MatrixFault?> Columns { get; } = [null, .. matrix.Depth > 1 ? matrix.Faults : []];
 
+    /// <summary>Describes the extent of the search, such as "sequences of up to 2 faults, out of 40 …".</summary>
     public string SizeText =>
         $"sequences of up to {HumanFormat.Count(matrix.Depth, "fault")}, out of {matrix.Faults.Count} "
             + $"faults and commands{(matrix.Shard is { } shard ? $", shard {shard}" : "")}";
@@ -65,6 +74,7 @@ internal sealed class MatrixReport(FaultMatrix matrix)
         orderby each.Cell.Second is not null
         select (each.Cell, $"{DescribeFaults(each.Worst)}: {DescribeResult(each.Worst)}.");
 
+    /// <summary>One sentence that sums up the search, by its most serious result.</summary>
     public string Verdict
     {
         get
@@ -104,6 +114,8 @@ internal sealed class MatrixReport(FaultMatrix matrix)
         get
         {
             var cellsByStyle = matrix.Cells.ToLookup(each => SignOf(each).Style);
+
+            // These three styles are the cells whose services return without an operator (see Legend).
             var survived = cellsByStyle["none"].Concat(cellsByStyle["time"]).Concat(cellsByStyle["long"]).ToList();
             var longest = survived.Select(each => each.WorstDowntimeSeconds).DefaultIfEmpty().Max();
             if (matrix.Cells.Any(each => each.FailedRuns > 0))
@@ -111,6 +123,7 @@ internal sealed class MatrixReport(FaultMatrix matrix)
             yield return $"{HumanFormat.Count(survived.Count, "cell")} without an operator, down for at most "
                 + $"{FormatSeconds(longest)}; {Count("repair")} down until repaired; "
                 + $"{Count("command")} need a command after that";
+
             var unfinishedCells = matrix.Cells.Count(each => !each.Exhausted);
             var whyNotExhausted = unfinishedCells > 0
                 ? $"not exhausted: the search ended before {unfinishedCells} of {matrix.Cells.Count} cells;"
@@ -119,6 +132,7 @@ internal sealed class MatrixReport(FaultMatrix matrix)
             yield return $"{coverage} {HumanFormat.Count(matrix.Runs, "run")}, "
                 + $"{HumanFormat.Count(matrix.ChoicePoints, "choice point")}, "
                 + $"in {HumanFormat.Duration(TimeSpan.FromSeconds((double)matrix.WallSeconds))}";
+
             var exemptions = matrix.Cells.SelectMany(each => each.Exemptions)
                 .GroupBy(each => each.Key, each => each.Value)
                 .OrderByDescending(each => each.Sum())
@@ -148,7 +162,10 @@ internal sealed class MatrixReport(FaultMatrix matrix)
     /// </summary>
     public string IdOf(MatrixCell cell) => $"faults-{NumberOf(cell.First)}-{NumberOf(cell.Second)}";
 
-    /// <summary>Explains why a fault has no row of its own; null if it has one.</summary>
+    /// <summary>
+    /// Explains why a fault has no row of its own; null if it has one. Either the fault applies only after another
+    /// fault, or it is symmetric to a twin (<c>SameAs</c>), such as the same fault on an equivalent node.
+    /// </summary>
     public string? WhyNoRow(MatrixFault fault)
     {
         if (!fault.CanBeFirst) return "has no target in the calm cluster";

@@ -3,7 +3,8 @@ using static Ocf.TestbedCli.CsvTable;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Writes an exhaustive rehearsal as JUnit XML and as CSV, with an entry for each cell of the matrix.
+/// Writes an exhaustive rehearsal as JUnit XML and as CSV, with an entry for each cell of the matrix. A cell holds the
+/// runs of one first fault, followed by one second fault or by none.
 /// </summary>
 internal static class MatrixTables
 {
@@ -24,6 +25,7 @@ internal static class MatrixTables
     public static void WriteCsv(MatrixReport report, Stream stream) =>
         CsvTable.Write(Header, CellsWithRuns(report).Select(cell => ToCsvRow(cell, report)), stream);
 
+    /// <summary>Returns the cells that have runs, or whose search was cut short and so may have missed some.</summary>
     private static IEnumerable<MatrixCell> CellsWithRuns(MatrixReport report) =>
         report.Matrix.Cells.Where(cell => cell.Runs > 0 || !cell.Exhausted);
 
@@ -37,6 +39,7 @@ internal static class MatrixTables
             "undecided" => JUnitResult.Error,
             _ => JUnitResult.Passed,
         };
+        // A cell is undecided either because its worst run is, or because the search did not finish.
         var isUnfinished = result == JUnitResult.Error && cell.Worst?.Undecided is null;
         if (cell.Worst is not { } worst || isUnfinished)
             return new JUnitCase(name, result, outcome, "the search ended before the last sequence of this cell");
@@ -50,12 +53,17 @@ internal static class MatrixTables
         Cell(cell.ExcusedRuns), Cell(cell.WorstDowntimeSeconds, "F3"), cell.Worst is null ? "" : report.IdOf(cell),
     ];
 
+    /// <summary>
+    /// Returns the word for a cell's result. It is derived from the style with which the HTML page shows the cell.
+    /// </summary>
     private static string OutcomeOf(MatrixCell cell, MatrixReport report) => MatrixReport.SignOf(cell).Style switch
     {
+        // A broken invariant ("unsafe" or "broken") is reported in preference to an exceeded time limit.
         not ("unsafe" or "broken") when report.Matrix.ExceedsLimit(cell) => FailureLine.TooSlow,
         "open" => "undecided",
         "command" => "needs-command",
         "repair" => "needs-repair",
+        // These three styles only tell how long the downtime was.
         "none" or "time" or "long" => "recovers",
         var failure => failure,
     };

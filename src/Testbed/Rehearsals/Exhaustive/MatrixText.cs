@@ -3,6 +3,12 @@ using Ocf.Cli;
 namespace Ocf.TestbedCli;
 
 /// <summary>Prints an exhaustive rehearsal in a terminal, as a table with one character for each cell.</summary>
+/// <remarks>
+/// The rehearsal tries sequences of faults, whose greatest length is its "depth". Each row is a first fault. The column
+/// "alone" shows that fault's result by itself. At a depth above 1, each further column is a second fault, and one
+/// character (the "sign") shows the result of the pair. A shard is a part of the search that runs separately. Its
+/// matrix is incomplete, so no table is printed for it.
+/// </remarks>
 internal sealed class MatrixText(MatrixReport report, Terminal terminal)
 {
     private const int MaxListed = 10;
@@ -40,6 +46,7 @@ internal sealed class MatrixText(MatrixReport report, Terminal terminal)
         });
     }
 
+    /// <summary>Adds the command that replays a cell, if the results of a whole search were written.</summary>
     private string AppendReplayCommand(MatrixCell cell, string text, string? folder) =>
         folder is null || _matrix.Shard is not null
             ? text
@@ -51,6 +58,7 @@ internal sealed class MatrixText(MatrixReport report, Terminal terminal)
         // Each column is one character wide, so its number is written vertically, one digit per header line.
         for (var place = 0; place < _numberWidth && _matrix.Depth > 1; place++)
         {
+            // The first column, which Skip leaves out, is that of the first fault alone.
             var digits = report.Columns.Skip(1).Select((_, i) => $"{i + 1}".PadLeft(_numberWidth)[place]);
             var isLastLine = place == _numberWidth - 1;
             _output.WriteLine(isLastLine
@@ -63,6 +71,7 @@ internal sealed class MatrixText(MatrixReport report, Terminal terminal)
             var signs =
                 string.Concat(report.Columns.Skip(1).Select(second => ColoredSignOf(report.CellOf(fault, second))));
             var number = $"{report.NumberOf(fault.Name)}";
+            // A fault that cannot come first, or that equals another fault, shows the reason instead of results.
             _output.WriteLine(report.WhyNoRow(fault) is { } why
                 ? FormatRow(number, fault.Title, alone: "", terminal.Dim($"({why})"))
                 : FormatRow(number, fault.Title, FormatSingleFaultResult(report.CellOf(fault, second: null)), signs));
@@ -71,7 +80,7 @@ internal sealed class MatrixText(MatrixReport report, Terminal terminal)
         _output.WriteLine();
         if (_matrix.Depth > 1)
             _output.WriteLine("A column is the second fault, at its worst moment; blank if it has no target.");
-        // A single fault shows its downtime in seconds, so it needs no legend for the downtime signs.
+        // The styles "time" and "long" are the signs for a downtime. At depth 1 the table shows seconds instead.
         var legend = MatrixReport.Legend.Where(each => _matrix.Depth > 1 || each.Style is not ("time" or "long"));
         foreach (var line in legend.Chunk(3))
             _output.WriteLine(string.Join("   ", line.Select(each => $"{each.Signs} {each.Meaning}")));
@@ -80,6 +89,7 @@ internal sealed class MatrixText(MatrixReport report, Terminal terminal)
     private string FormatRow(string number, string title, string alone, string signs) =>
         $"{number.PadLeft(_numberWidth)} {title.PadRight(_titleWidth)} {alone,8}  {signs}".TrimEnd();
 
+    /// <summary>Formats a cell of the column "alone": its downtime in seconds, or else its sign.</summary>
     private static string FormatSingleFaultResult(MatrixCell? cell) => MatrixReport.SignOf(cell) switch
     {
         (_, "time" or "long") when cell is not null => MatrixReport.FormatSeconds(cell.WorstDowntimeSeconds),

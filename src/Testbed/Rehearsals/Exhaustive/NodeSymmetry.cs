@@ -5,7 +5,8 @@ using Ocf.Scenarios;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Finds first faults that are symmetric to another one, so that the exhaustive rehearsal need not run both.
+/// Finds faults that are symmetric to another fault, so that the exhaustive rehearsal need not run both. This applies
+/// only to the first fault of a sequence.
 /// </summary>
 /// <remarks>
 /// Identically configured nodes are not interchangeable in general, because their order breaks ties: it decides the
@@ -33,10 +34,14 @@ internal sealed class NodeSymmetry(SearchSpace space)
         }
     }
 
-    /// <summary>Returns an earlier fault whose row mirrors that of <c>fault</c>; null if there is none.</summary>
-    /// <param name="roles">The role of each node, for every seed.</param>
+    /// <summary>
+    /// Returns an earlier fault that is symmetric to <c>fault</c>, and whose results can stand for both; null if there
+    /// is none.
+    /// </summary>
+    /// <param name="roles">For each node, the results of <see cref="RoleOf"/>, one for each seed.</param>
     public SearchedFault? FindSymmetricFault(SearchedFault fault, ILookup<NodeId, string> roles)
     {
+        // A full search (--full) uses no symmetry. Nor does a fault that does not keep exactly one node out.
         if (space.IsFull || fault.RemovedNode is not var (kind, node)) return null;
         // The neighbour is the nearest earlier node that a fault of the same kind removes.
         var neighbourFault = space.Faults.LastOrDefault(
@@ -44,7 +49,7 @@ internal sealed class NodeSymmetry(SearchSpace space)
         if (neighbourFault is not { RemovedNode.Node: var neighbour }) return null;
         var hasSameRoles = roles[neighbour].SequenceEqual(roles[node]);
         if (!hasSameRoles || !AreInterchangeable(neighbour, node)) return null;
-        // The neighbour's fault may itself be symmetric to an earlier one, and then has no row either.
+        // The neighbour's fault may itself be symmetric to an earlier one, and is then not run either.
         return FindSymmetricFault(neighbourFault, roles) ?? neighbourFault;
     }
 

@@ -4,16 +4,20 @@ using Ocf.Scenarios;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// The times for which nothing must change before a cluster counts as settled ("calm"), depending on its state.
+/// How long an exhaustive rehearsal waits without any change before it considers the cluster settled ("calm"). The wait
+/// depends on the cluster's state, because a recovery may still follow a long silence.
 /// </summary>
 /// <param name="Start">
 /// The earliest time for a fault. By then tickets are granted, and each fence device has been checked.
 /// </param>
-/// <param name="Up">While all services run.</param>
-/// <param name="Down">While a service is down, its death has not been noticed, or two partitions have quorum.</param>
-/// <param name="Unfenced">While a lost node is not fenced.</param>
+/// <param name="Up">The wait while all services run.</param>
+/// <param name="Down">
+/// The wait while a service is down, its death has not been noticed, or two partitions have quorum.
+/// </param>
+/// <param name="Unfenced">The wait while a lost node is not fenced.</param>
 /// <param name="Busy">
-/// While an agent is at work, and after a single fault. It outlasts the timeouts of fencing, witnesses and agents.
+/// The wait while an agent is at work, and after a single fault. It outlasts the timeouts of fencing, witnesses and
+/// agents.
 /// </param>
 internal sealed record CalmWaits(TimeSpan Start, TimeSpan Up, TimeSpan Down, TimeSpan Unfenced, TimeSpan Busy)
 {
@@ -26,20 +30,30 @@ internal sealed record CalmWaits(TimeSpan Start, TimeSpan Up, TimeSpan Down, Tim
     public static CalmWaits ForCluster(RehearsedCluster rehearsed, bool isFull)
     {
         var cluster = rehearsed.Cluster;
+
+        // How long it may take until monitors have noticed a resource's failure, and that failure has expired.
         var detectionTime = LongestOf(
             from service in rehearsed.RunningServices
             from each in service.Members
             select service.MonitorIntervalOf(each) * each.Watch.Failures + each.FailureTimeout);
-        var unfenced = rehearsed.Timeout - RehearsedCluster.BaseTimeout + detectionTime;
-        var down = rehearsed.HoldTime + new QuorumSurvey(cluster).LongestReservation
-            + LongestOf(
-                [detectionTime, cluster.Properties.DcDeadtime, cluster.Quorum.Witness?.Timeout ?? TimeSpan.Zero]);
-        var busy = rehearsed.Timeout + detectionTime + rehearsed.SettleTime
-            + LongestOf(cluster.Resources.Select(each => each.StartTimeout + each.StopTimeout));
+
+        // The rehearsal's Timeout, after which a service counts as lost, is a fixed base plus the cluster's timeouts.
+        var clusterTimeouts = rehearsed.Timeout - RehearsedCluster.BaseTimeout;
+        var unfenced = clusterTimeouts + detectionTime;
+
+        // A recovery may be delayed by fencing (HoldTime), by arbiters that reserve a ticket, and by detection.
+        var ticketReservation = new QuorumSurvey(cluster).LongestReservation;
+        var witnessTimeout = cluster.Quorum.Witness?.Timeout ?? TimeSpan.Zero;
+        var down = rehearsed.HoldTime + ticketReservation
+            + LongestOf([detectionTime, cluster.Properties.DcDeadtime, witnessTimeout]);
+
+        var longestRestart = LongestOf(cluster.Resources.Select(each => each.StartTimeout + each.StopTimeout));
+        var fullWait = rehearsed.Timeout + detectionTime;
+        var busy = fullWait + rehearsed.SettleTime + longestRestart;
         var start = TimeSpan.FromSeconds(15);
         return isFull
-            ? new(start, rehearsed.HoldTime, rehearsed.Timeout + detectionTime, rehearsed.Timeout + detectionTime, busy)
-            : new(start, rehearsed.ReactionTime, down, LongestOf([down, unfenced]), busy);
+            ? new(start, Up: rehearsed.HoldTime, Down: fullWait, Unfenced: fullWait, busy)
+            : new(start, Up: rehearsed.ReactionTime, down, Unfenced: LongestOf([down, unfenced]), busy);
     }
 
     /// <summary>
@@ -70,17 +84,24 @@ internal sealed class SearchSpace
         Frame = new ScenarioFrame(
             TimeText.Write(runLimit), cluster.Models.Text.TrimEnd(), RehearsedFault.InitialSteps(cluster.Original));
 
-        // Parse the steps of all faults once, by appending them to one scenario with placeholder times. Then index them
-        // by their text, and remove them from the scenario again.
+        // Parse the steps of all faults once, by appending them to one scenario with placeholder times. A lasting step
+        // is undone by a later repair, so it needs a placeholder duration too. A transient step ends by itself.
         var lasting = Faults.SelectMany(each => each.LastingSteps);
         var passing = Faults.SelectMany(each => each.TransientSteps);
         var steps = lasting.Select(each => $"for: 1s, {each}").Concat(passing)
             .Select(each => $"at: 1s, {each}").ToList();
         var parsed = RehearsedCluster.ParseScenario(Frame.Write("exhaustive", comment: "", seed: 1, steps));
-        _steps = lasting.Concat(passing).Zip(parsed.Steps.TakeLast(steps.Count))
-            .DistinctBy(each => each.First).ToDictionary();
-        Scenario = parsed with { Steps = [.. parsed.Steps.SkipLast(steps.Count)],
-            Expect = parsed.Expect with { Claims = [] } };
+
+        // Index the parsed steps by their text. Several faults may share a step.
+        var textsWithSteps = lasting.Concat(passing).Zip(parsed.Steps.TakeLast(steps.Count));
+        _steps = textsWithSteps.DistinctBy(each => each.First).ToDictionary();
+
+        // The base scenario is what remains without these steps and without claims.
+        Scenario = parsed with
+        {
+            Steps = [.. parsed.Steps.SkipLast(steps.Count)],
+            Expect = parsed.Expect with { Claims = [] },
+        };
     }
 
     public RehearsedCluster Cluster { get; }
@@ -93,6 +114,7 @@ internal sealed class SearchSpace
 
     public CalmWaits Waits { get; }
 
+    /// <summary>The parts that all scenarios of this rehearsal share: time limit, cluster and initial steps.</summary>
     public ScenarioFrame Frame { get; }
 
     /// <summary>The base scenario, with all invariants and no faults.</summary>

@@ -3,11 +3,14 @@ using Ocf.Scenarios;
 
 namespace Ocf.TestbedCli;
 
-/// <summary>A fault or a command with its target: one row and one column of an exhaustive rehearsal.</summary>
+/// <summary>
+/// A fault or an operator's command with its target, such as the crash of n1. An exhaustive rehearsal tries such
+/// faults in pairs, so each is one row and one column of its table of results.
+/// </summary>
 /// <param name="Name">The machine-readable name.</param>
 internal sealed record SearchedFault(string Name, string Title)
 {
-    /// <summary>Steps of a scenario, without a trigger, that are undone by the repair.</summary>
+    /// <summary>The scenario steps that inject the fault, without a trigger. They last until the repair.</summary>
     public IReadOnlyList<string> LastingSteps { get; init; } = [];
 
     /// <summary>Steps that immediately follow the lasting ones, and end by themselves.</summary>

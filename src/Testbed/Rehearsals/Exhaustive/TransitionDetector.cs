@@ -6,9 +6,9 @@ using Ocf.Sim;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Detects the transitions of a recovery, which are the moments at which the next fault may be injected. A repeated
-/// transition counts only once. Otherwise a cluster that retries a broken device, or keeps losing views on a lossy
-/// link, would offer endlessly many.
+/// Detects the transitions of a recovery: the steps, such as a vote or the start of a resource, at which an exhaustive
+/// rehearsal may inject its next fault. A repeated transition counts only once. Otherwise a cluster that retries a
+/// broken device, or keeps losing views on a lossy link, would offer an endless number of transitions.
 /// </summary>
 /// <param name="distinguishesNodes">
 /// If true, each node's vote or view is a transition of its own. If false, only that of the first node counts, which
@@ -16,6 +16,9 @@ namespace Ocf.TestbedCli;
 /// </param>
 internal sealed class TransitionDetector(bool distinguishesNodes)
 {
+    /// <summary>
+    /// The kinds that the world itself tracks: a node installs a view, votes, changes its cluster file, or departs.
+    /// </summary>
     private static readonly Transition[] Watched =
         [Transition.View, Transition.Vote, Transition.Change, Transition.Detach];
 
@@ -113,6 +116,7 @@ internal sealed class TransitionDetector(bool distinguishesNodes)
     {
         FencingKind.Asked => $"asks a device to fence {target}",
         FencingKind.Cut => $"has {target} cut off, and does not know it yet",
+        // Told is the device's answer to a query of the power state.
         FencingKind.Told when entry.Outcome == PowerOutcome.Off => $"learns that {target} is fenced",
         _ => null,
     };

@@ -8,7 +8,8 @@ namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Determines the nodes from which the configuration bans a service regardless of the cluster's state, and can lift
-/// those bans.
+/// those bans. A rehearsal uses this to find out whether a service had a node to fail over to. A service is what fails
+/// over as a whole, and consists of resource groups. A location is a location constraint.
 /// </summary>
 internal sealed class Bans(ClusterConfiguration cluster)
 {
@@ -31,8 +32,9 @@ internal sealed class Bans(ClusterConfiguration cluster)
             allowed = allowed - AvoidedNodes(each, Score.MinusInfinity) - NotAdmittedNodes(each);
         return allowed;
 
-        // Whether the colocation ties its dependent to the other service. The bans of a promotable service include
-        // those of its promoted role, so they pass on only if the dependent must run with the promoted instance.
+        // Whether the other service is the one with which the colocation places its dependent. The bans of a
+        // promotable service (NeedsPrimary) include those of its promoted role. So they apply to the dependent only
+        // if it must run with the promoted instance.
         static bool IsPrimaryOf(RehearsedService other, ColocationConstraint colocation) =>
             other.Has(colocation.Primary) && (!other.NeedsPrimary || colocation.PrimaryRole == Role.Promoted);
     }
@@ -79,13 +81,13 @@ internal sealed class Bans(ClusterConfiguration cluster)
     }
 
     /// <summary>
-    /// Returns whether a score or a location may admit the group to the node. A location with a rule on changing values
-    /// (see <see cref="NodesOf"/>) may admit it to any node.
+    /// Returns whether a score or a location may admit the group to the node. A location whose rule reads changing
+    /// values may admit it to any node.
     /// </summary>
     private bool MayAdmit(ResourceGroup group, NodeId node) =>
         group.Scores[node.Index] > 0
         || LocationsOf(group).Any(each =>
-            ScoreOf(each) >= 0 && (NodesOf(each).Contains(node) || !each.Rules.All(FixedFacts.Decide)));
+            ScoreOf(each) >= 0 && (NodesOf(each).Contains(node) || !HasOnlyFixedRules(each)));
 
     /// <summary>Returns the score of a location's only rule, or else the score of the location itself.</summary>
     private static int ScoreOf(LocationConstraint location) =>
@@ -95,10 +97,12 @@ internal sealed class Bans(ClusterConfiguration cluster)
     private IEnumerable<LocationConstraint> LocationsOf(ResourceGroup group) =>
         cluster.Locations.Where(each => each.Role != Role.Unpromoted && each.Resources.Any(group.Has));
 
-    /// <summary>
-    /// Returns the nodes that a location always applies to. <see cref="FixedFacts.Decide"/> is true of a rule that
-    /// reads only a node's name or kind. Any other rule reads changing values, such as connectivity, and yields none.
-    /// </summary>
+    /// <summary>Returns the nodes that a location always applies to; none if a rule reads changing values.</summary>
     private NodeSet NodesOf(LocationConstraint location) => cluster.AllNodes.Where(
-        node => location.Rules.All(FixedFacts.Decide) && FixedFacts.AppliesToNode(location, cluster.Nodes[node.Index]));
+        node => HasOnlyFixedRules(location) && FixedFacts.AppliesToNode(location, cluster.Nodes[node.Index]));
+
+    /// <summary>
+    /// Whether the location's rules read only a node's name or kind, and no changing value such as connectivity.
+    /// </summary>
+    private static bool HasOnlyFixedRules(LocationConstraint location) => location.Rules.All(FixedFacts.Decide);
 }

@@ -11,6 +11,7 @@ internal abstract record Fix
 {
     public sealed record EnableFencing : Fix;
 
+    /// <summary>Turns on the fencing of nodes that have not been seen since the cluster started.</summary>
     public sealed record StartupFencing : Fix;
 
     public sealed record SynchronousReplication(string Resource) : Fix;
@@ -29,10 +30,13 @@ internal abstract record Fix
 
     public sealed record AddTicketArbiters : Fix;
 
+    /// <summary>Turns on the quorum rule <c>two-node</c>.</summary>
     public sealed record TwoNode : Fix;
 
+    /// <summary>Turns on the quorum rule <c>wait-for-all</c>.</summary>
     public sealed record WaitForAll : Fix;
 
+    /// <summary>Gives all nodes the same number of votes.</summary>
     public sealed record EqualVotes : Fix;
 
     /// <param name="Winner">The node whose fencing is delayed, so that it wins a fence race.</param>
@@ -46,6 +50,7 @@ internal abstract record Fix
     /// <summary>Sets <c>on-fail</c> for an action of a resource.</summary>
     public sealed record SetOnFail(string Resource, string Action, OnFail OnFail) : Fix;
 
+    /// <summary>Gives a resource a <c>failure-timeout</c>, after which its failures are forgotten.</summary>
     public sealed record FailureTimeout(string Resource) : Fix;
 
     public sealed record Unban(string Service, NodeSet Nodes) : Fix;

@@ -17,6 +17,7 @@ namespace Ocf.TestbedCli;
 /// </summary>
 internal sealed class PacemakerOrigin
 {
+    // Two reasons, worded for the report, why the imported cluster may differ from the real one.
     public const string PartialInputReason = "the text lists no nodes, so it may show only a part of the cluster";
 
     public const string OmittedCommandReason = "the import has left out a command that may change the configuration";
@@ -192,18 +193,21 @@ internal sealed class PacemakerOrigin
         || GetAttribute(element, "provider") == "suse"
         || GetAttribute(element, "type").StartsWith("external/", StringComparison.Ordinal);
 
-    /// <summary>Returns whether the element is a resource. Operations and attribute sets are not found by id.</summary>
+    /// <summary>
+    /// Returns whether the element is a resource. <c>Files.Find</c> does not find operations and attribute sets by
+    /// their ids, which tells them apart from resources.
+    /// </summary>
     private bool IsResource(XElement element) => Files.Find(IdOf(element)) == element;
 
-    /// <summary>
-    /// Returns whether the location gives the node a negative score, directly or by a fixed rule.
-    /// <see cref="FixedFacts.Decide"/> is true of a rule that reads only a node's name or kind.
-    /// </summary>
+    /// <summary>Returns whether the location gives the node a negative score, directly or by a fixed rule.</summary>
     private bool IsBanOn(LocationConstraint location, NodeId node)
     {
         if (location.Rules.Count == 0)
             return location.Score < 0 && string.Equals(location.Node, NameOf(node), StringComparison.OrdinalIgnoreCase);
-        return location.Rules.Any(rule => rule.Score < 0 && FixedFacts.Decide(rule) && MatchesNode(rule));
+        return location.Rules.Any(rule => rule.Score < 0 && IsFixed(rule) && MatchesNode(rule));
+
+        // A fixed rule reads only a node's name or kind, so its result never changes.
+        static bool IsFixed(Rule rule) => FixedFacts.Decide(rule);
 
         bool MatchesNode(Rule rule) =>
             FixedFacts.AppliesToNode(

@@ -6,6 +6,7 @@ using static Ocf.Pacemaker.ClusterFiles;
 namespace Ocf.TestbedCli;
 
 /// <summary>
+/// It is used for the advice of a rehearsal of an imported Pacemaker cluster.
 /// Writes changes of a CIB (Pacemaker's configuration) as commands of pcs(8) or crm(8), to be pasted into a shell.
 /// </summary>
 internal sealed class PacemakerScript(PacemakerOrigin origin)
@@ -75,7 +76,7 @@ internal sealed class PacemakerScript(PacemakerOrigin origin)
 
         var id = IdOf(primitive);
         var time = Seconds(interval);
-        // Pacemaker before 2.1 knows only the old name of the role, and pcs 0.12 only the new one.
+        // Pacemaker before 2.1 knows only the role name "Master", and pcs 0.12 only "Promoted". So follow the CIB.
         var usesOldRoleNames = origin.Files.Configuration.Descendants().Any(each =>
             each.Name == "master" || each.Attributes().Any(item => item.Value is "Master" or "Slave"));
         var role = usesOldRoleNames ? "Master" : "Promoted";
@@ -100,10 +101,11 @@ internal sealed class PacemakerScript(PacemakerOrigin origin)
         var attributes = operation.Attributes().Select(each => (Name: each.Name.LocalName, each.Value));
         var pairs = operation.Descendants("nvpair")
             .Select(item => (Name: GetAttribute(item, "name"), Value: GetAttribute(item, "value")));
-        // pcs resets every setting that the command does not repeat, and updates only the first operation of a name.
-        var settings = attributes.Concat(pairs)
+        // pcs resets every setting that the command does not repeat, so list the new setting and all unchanged ones.
+        var unchangedSettings = attributes.Concat(pairs)
             .Where(each => each.Name is not ("id" or "name") && each.Name != name)
-            .Select(each => $"{each.Name}={MaskSecret(each.Name, each.Value)}").Prepend($"{name}={value}");
+            .Select(each => $"{each.Name}={MaskSecret(each.Name, each.Value)}");
+        var settings = unchangedSettings.Prepend($"{name}={value}");
         // False if the operation is defined elsewhere, such as in a template, or does not exist yet.
         var isOnPrimitive = sameAction.Contains(operation);
         if (origin.UsesCrm)
@@ -112,6 +114,7 @@ internal sealed class PacemakerScript(PacemakerOrigin origin)
             // several operations share the action, the path finds one only by the id that crmsh would generate for it
             // (RESOURCE-ACTION-INTERVAL). In all other cases the administrator has to edit the resource.
             var path = sameAction.Count > 1 ? $"{id}.{action}.{GetAttribute(operation, "interval")}" : $"{id}.{action}";
+            // Only XML input is certain to have the operations' ids. For other input, assume the generated id.
             var isSelectable = sameAction.Count == 1 || !origin.IsXml || IdOf(operation) == path.Replace('.', '-');
             if (isOnPrimitive && !id.Contains('.') && isSelectable) Add($"crm configure set {path}.{name} {value}");
             else Add($"crm configure edit {id}  # and write: op {action} {settings}");
@@ -119,10 +122,11 @@ internal sealed class PacemakerScript(PacemakerOrigin origin)
         else if (isOnPrimitive && sameAction.Count == 1) Add($"pcs resource update {id} op {action} {settings}");
         else
         {
-            // 'pcs resource update' cannot address this operation. Remove it if the primitive has it, and add it anew.
-            var oldAttributes = operation.Attributes().Where(each => $"{each.Name}" is not ("id" or "name"));
-            if (isOnPrimitive) Add(
-                $"pcs resource op remove {id} {action} {oldAttributes.Select(each => $"{each.Name}={each.Value}")}");
+            // 'pcs resource update' changes only the first operation of an action, so it cannot address this one.
+            // Remove the operation if the primitive has it, and add it anew.
+            var oldSettings = operation.Attributes().Where(each => $"{each.Name}" is not ("id" or "name"))
+                .Select(each => $"{each.Name}={each.Value}");
+            if (isOnPrimitive) Add($"pcs resource op remove {id} {action} {oldSettings}");
             // pcs accepts a second operation with the same action and role only with --force.
             var hasOtherWithSameRole = sameAction.Exists(
                 each => each != operation && GetAttribute(each, "role") == GetAttribute(operation, "role"));

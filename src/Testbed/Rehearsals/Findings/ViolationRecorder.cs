@@ -4,14 +4,16 @@ using Ocf.Sim;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Records each resource that runs, or may run, on two nodes at once. A run's verdict holds only the first violation,
-/// so without this record it would blame services that merely take part in the same run.
+/// Records, during one run of a rehearsal, each resource that runs or may run on two nodes at once. The run's verdict
+/// names only the first violation. With this record, the report can blame exactly the services that were involved,
+/// and not every service of that run.
 /// </summary>
 internal sealed class ViolationRecorder
 {
     private readonly HashSet<(string Invariant, int Resource)> _violations = [];
     private (ExclusivityChecker, FenceBeforeTakeoverChecker)? _checkers;
 
+    /// <summary>Returns options with which the run calls this recorder whenever the simulated world changes.</summary>
     public RunOptions AttachTo(RunOptions options) => options with { Observer = options.Observer + Observe };
 
     /// <summary>
@@ -27,7 +29,7 @@ internal sealed class ViolationRecorder
 
     private void Observe(World world, Aspect changed)
     {
-        _checkers ??= CreateCheckers(new WorldFacts(world, _ => false));
+        _checkers ??= CreateCheckers(new WorldFacts(world, isStepDone: _ => false));
         var (exclusive, fenceFirst) = _checkers.Value;
         foreach (var resource in world.Truth.ChangedResources)
         {
@@ -35,8 +37,8 @@ internal sealed class ViolationRecorder
             Check(FencingTestbed.FenceFirst, fenceFirst.Check, resource);
         }
 
-        // Tell the exemption log which invariant is being checked, or it would grant the exemptions that a rehearsal
-        // refuses.
+        // A rehearsal refuses some exemptions for particular invariants. The exemption log must therefore know which
+        // invariant is being checked, or it would grant them.
         void Check(Promise invariant, Func<int, string?> findViolation, int resource)
         {
             world.Exemptions.CurrentInvariant = invariant.Id;

@@ -11,6 +11,7 @@ internal static class DeviceKinds
     public static bool IsManagementBoard(this FencingDevice device) => device.HasAgentPrefix(
         "ipmi", "idrac", "ilo", "drac", "redfish", "imm", "rsa", "rsb", "amt", "alom", "irmc");
 
+    /// <summary>Returns whether the device fences through the API of a cloud provider.</summary>
     public static bool IsCloud(this FencingDevice device) => device.HasAgentPrefix(
         "azure", "aws", "gce", "aliyun", "ibm_vpc", "ibm_powervs", "openstack", "compute", "ovh", "oci", "hetzner");
 
@@ -34,6 +35,7 @@ internal static class DeviceKinds
 
     /// <summary>
     /// Returns whether the device is a power switch or a single hypervisor, whose failure can take a node down with it.
+    /// These are recognised by exclusion: a networked device that cuts the power, and is of no other known kind.
     /// </summary>
     public static bool IsPowerSupply(this FencingDevice device) =>
         device is { LeavesPower: false, IsKdump: false, IsHeuristic: false } && device.NeedsNetwork()

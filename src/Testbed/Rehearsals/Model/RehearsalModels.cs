@@ -27,8 +27,8 @@ internal sealed record KnownTimes(AgentModels Agents, DeviceModels Devices, IRea
     public bool IsPillEstimated { get; init; }
 
     /// <summary>
-    /// Whether to simulate without a <see cref="PairHeadStart"/>. Pacemaker has none, so the rehearsal of an imported
-    /// pair must show the fence race.
+    /// Whether to simulate a two-node cluster without the <see cref="PairHeadStart"/>, by which one node wins when both
+    /// fence each other. Pacemaker has no head start, so the rehearsal of an imported pair must show that race.
     /// </summary>
     public bool DisablesPairLead { get; init; }
 }
@@ -65,7 +65,10 @@ internal sealed class RehearsalModels
     /// <summary>The source of each model's times, by the agent name that <see cref="Text"/> uses.</summary>
     private readonly SortedDictionary<string, TimeSource> _sources = new(StringComparer.Ordinal);
 
-    /// <param name="useGuesses">False leaves unknown agents quick and without attributes.</param>
+    /// <summary>
+    /// Chooses the models. Without <paramref name="useGuesses"/>, unknown agents count as quick, and no agent sets node
+    /// attributes.
+    /// </summary>
     public RehearsalModels(ClusterConfiguration cluster, KnownTimes known, bool useGuesses = true)
     {
         _known = known;
@@ -74,8 +77,10 @@ internal sealed class RehearsalModels
         var modelledCluster =
             SimulatedCluster.MapGroups(
                 cluster, group => group with { Members = [.. group.Members.Select(AssignModel)] });
+
         // Devices with the same agent share a model, which must fit the shortest of their timeouts. Watchdogs, poison
-        // pills and kdump devices get none, but an estimated wait of a poison pill is listed as a guess.
+        // pills (for which IsWatchdog is true too) and kdump devices get no model. But if a poison pill's wait was
+        // estimated, the report lists that wait as a guess.
         foreach (var device in cluster.Fencing.OrderBy(each => each.Timeout).DistinctBy(each => each.Agent))
             if (device is { IsWatchdog: false, IsKdump: false })
                 AssignModel(device);
@@ -96,7 +101,7 @@ internal sealed class RehearsalModels
     /// <summary>The parts <c>cluster</c> and <c>agents</c> of a scenario.</summary>
     public string Text { get; }
 
-    /// <param name="agents">The names of agents, as they appear in <see cref="Text"/>.</param>
+    /// <summary>Returns the sources of the times of these agents, which are named as in <see cref="Text"/>.</summary>
     public IEnumerable<TimeSource> SourcesOf(IEnumerable<string> agents) =>
         agents.Select(agent => _sources.GetValueOrDefault(agent)).OfType<TimeSource>().Distinct();
 
@@ -119,8 +124,12 @@ internal sealed class RehearsalModels
             Promote = RecordedDuration("promote") ?? model.Promote,
             Demote = RecordedDuration("demote") ?? model.Demote,
         };
+
+        // Let the model set the node attributes that the real agent would set and that a constraint reads.
         if (_useGuesses && _attributes.SetBy(resource) is [_, ..] attributes)
             model = model with { Attributes = attributes };
+
+        // Describe the times for the report. They count as measured if the CIB has recorded all the listed actions.
         AgentAction[] actions = resource.IsPromotable
             ? [AgentAction.Start, AgentAction.Stop, AgentAction.Promote]
             : [AgentAction.Start, AgentAction.Stop];
@@ -129,6 +138,8 @@ internal sealed class RehearsalModels
             $"{ActionName(action)} "
             + $"{Describe(model.Of(action))}{(history.Contains(ActionName(action)) ? " as in the CIB" : "")}");
         var source = new TimeSource(history.Count > 0 ? resource.Id : resource.Agent, basis, string.Join(", ", times));
+
+        // Store the model under the agent's name, or under a name of its own if other resources cannot share it.
         var differsFromSharedModel = _sources.TryGetValue(resource.Agent, out var sharedSource)
             && sharedSource != source;
         var needsOwnModel = history.Count > 0 || model.Attributes.Count > 0 || differsFromSharedModel;
@@ -159,6 +170,7 @@ internal sealed class RehearsalModels
     {
         if (FindModel(_known.Devices.All, device.Agent) is { } measured) return (measured, TimeBasis.Measured);
         if (FindModel(DeviceModels.Measured.All, device.Agent) is { } lab) return (lab, TimeBasis.Lab);
+        // The guess must fit in what remains of the timeout after the agent's own delay.
         var timeAfterDelay = device.Timeout - device.AgentDelay;
         var duration = GuessDuration(
             GuessPowerOffSeconds(device), timeAfterDelay > TimeSpan.Zero ? timeAfterDelay : device.Timeout);

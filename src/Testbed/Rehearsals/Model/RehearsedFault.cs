@@ -73,6 +73,7 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
     {
         var power = PowerLoss("power", "its node loses power", NodePlaceholder, cluster);
         yield return power;
+        // Give the kdump devices 10 to 20 s to report the panic. Without such a device, there is no panic fault.
         var kdumpSteps = BreakDevices(cluster.Fencing.Where(each => each.IsKdump), "slow, takes: 10s..20s");
         if (kdumpSteps.Length > 0)
             yield return power with
@@ -89,6 +90,7 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
             StepsBefore =
                 BreakDevices(cluster.Fencing.Where(DeviceKinds.NeedsNetwork), $"error, from: {NodePlaceholder}"),
         };
+        // Losing the route matters only to services that depend on a resource which is placed by its connectivity.
         var placedByConnectivity = new RuleAttributes(cluster).PlacedByConnectivity().ToList();
         if (placedByConnectivity.Count > 0)
             yield return new("route", "its node loses the route to its clients", $"lose-route: {NodePlaceholder}")
@@ -138,9 +140,8 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
     }
 
     /// <summary>
-    /// Groups the services into batches, each of which is measured in one run. Services that fail together must be
-    /// independent. A service has more (transitive) dependencies than any that it depends on, so those with equally
-    /// many can share a batch. A service with a special <c>on-fail</c> runs alone, because that may affect the node.
+    /// Groups the services into batches, each of which is measured in one run. Services that fail in the same run must
+    /// not depend on each other.
     /// </summary>
     public IEnumerable<RehearsedService[]> Batches(IReadOnlyList<RehearsedService> services)
     {
@@ -148,12 +149,15 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
 
         int BatchKeyOf(RehearsedService service)
         {
+            // A special on-fail may affect the whole node, so such a service gets a run of its own.
             var isAlone = services.Count <= MaxSeparateServices
                 || TargetsIn(service).First().OnFail != FailurePolicy.Default;
             // Only these two faults hit a single service. For any other, one run measures all services.
             if (Name is not ("death" or "stop")) return 0;
-            // A count is at least 1, because it includes the service itself. So the negated index is a unique key.
-            return isAlone ? -service.Index : service.Dependencies.Count;
+            // This key is unique, because the counts below are at least 1: they include the service itself.
+            if (isAlone) return -service.Index;
+            // If A depends on B, then A has more transitive dependencies than B. So equal counts imply independence.
+            return service.Dependencies.Count;
         }
     }
 

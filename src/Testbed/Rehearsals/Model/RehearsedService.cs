@@ -7,6 +7,10 @@ namespace Ocf.TestbedCli;
 
 /// <summary>A service as the target of a rehearsal's faults. Each service has one table in the report.</summary>
 /// <param name="index">The position in the list of the cluster's services.</param>
+/// <remarks>
+/// A service has one or more replicas. Each replica is a resource group, and "members" here means the resources of
+/// these groups, not nodes. Only the first <c>StartedMembers</c> resources of a group are enabled.
+/// </remarks>
 internal sealed class RehearsedService(int index, ClientService service)
 {
     public int Index => index;
@@ -16,6 +20,7 @@ internal sealed class RehearsedService(int index, ClientService service)
 
     public string Id => service.Id;
 
+    /// <summary>The enabled resources of all replicas.</summary>
     public IEnumerable<Resource> Members => Groups.SelectMany(group => group.Members.Take(group.StartedMembers));
 
     /// <summary>The address resources that are placed with the service without being its members.</summary>
@@ -29,13 +34,16 @@ internal sealed class RehearsedService(int index, ClientService service)
     /// </summary>
     public IEnumerable<Resource> Victims => Groups.Select(group => group.Members[VictimIndex]);
 
+    /// <summary>The position of the victim within each replica's group. See <see cref="Victims"/>.</summary>
     public int VictimIndex { get; set; } = FindVictimIndex(service.Replicas[0].OwnMembers.Group, service.NeedsPrimary);
 
     public bool NeedsPrimary => service.NeedsPrimary;
 
     public bool IsReplicated => Groups.Count > 1 || FirstGroup.CloneOptions is { Max: > 1 };
 
-    /// <summary>The service itself, and all that it is directly or indirectly placed with or ordered after.</summary>
+    /// <summary>
+    /// This service, and each service that it is colocated with or must start after, directly or indirectly.
+    /// </summary>
     public IReadOnlyList<RehearsedService> Dependencies { get; private set; } = [];
 
     /// <inheritdoc cref="ClientService.UsesDlm"/>
@@ -52,6 +60,7 @@ internal sealed class RehearsedService(int index, ClientService service)
     /// </summary>
     public static bool IsSapHelper(Resource resource) => resource.AgentType == "SAPStartSrv";
 
+    /// <summary>Creates the cluster's services, and fills in the <see cref="Dependencies"/> of each.</summary>
     public static IReadOnlyList<RehearsedService> ListFor(ClusterConfiguration cluster)
     {
         var services =
@@ -77,6 +86,7 @@ internal sealed class RehearsedService(int index, ClientService service)
 
         return services;
 
+        // Returns the service that a constraint's resource id refers to, or null if it belongs to none.
         RehearsedService? FindService(string id)
         {
             var groupIndex = cluster.FindGroupWith(id);
@@ -86,19 +96,21 @@ internal sealed class RehearsedService(int index, ClientService service)
     }
 
     /// <summary>
-    /// Returns whether clients lose this service when <c>other</c> stops, which includes the case that <c>other</c> is
-    /// its address.
+    /// Returns whether clients lose this service when <paramref name="other"/> stops: either <paramref name="other"/>
+    /// is a dependency, or it contains one of this service's addresses.
     /// </summary>
     public bool DependsOn(RehearsedService other) =>
         Dependencies.Contains(other) || Addresses.Any(address => other.Has(address.Id));
 
-    /// <summary>Whether the id is that of one of its parts or addresses.</summary>
+    /// <summary>Whether the id names this service, a resource of its groups, or one of its addresses.</summary>
     public bool Uses(string id) => Has(id) || Addresses.Any(address => address.Id == id);
 
-    /// <summary>Whether the id is its own, or that of a part.</summary>
+    /// <summary>Whether the id names this service or a resource of its groups.</summary>
     public bool Has(string id) => id == Id || Groups.Any(group => group.Has(id));
 
-    /// <summary>The shortest interval that watches the resource in its serving role; zero for none.</summary>
+    /// <summary>
+    /// Returns the shortest interval of the monitors that run while the resource serves clients; zero if none does.
+    /// </summary>
     public TimeSpan MonitorIntervalOf(Resource member) => MonitorIntervalOf(member, NeedsPrimary);
 
     private static TimeSpan MonitorIntervalOf(Resource member, bool needsPrimary)
@@ -120,7 +132,11 @@ internal sealed class RehearsedService(int index, ClientService service)
 
         TimeSpan TimeToNotice(Resource member)
         {
+            // A death is noticed once the configured number of monitors has failed.
             if (member.IsWatched) return MonitorIntervalOf(member, needsPrimary) * member.Watch.Failures;
+
+            // The death of an unmonitored resource is never noticed. An SAP helper is unmonitored on purpose, so it
+            // ranks last as a victim.
             return IsSapHelper(member) ? TimeSpan.Zero : TimeSpan.MaxValue;
         }
     }

@@ -28,6 +28,7 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
         .Except(cluster.Resources.Where(each => each.IsPromotable).Select(PromotionScoreName))
         .Except(cluster.Nodes.SelectMany(node => node.Attributes).Select(each => each.Key));
 
+    /// <summary>Whether any location rule depends on the date or time.</summary>
     public bool ReadsDates => cluster.Locations.SelectMany(each => each.Rules).SelectMany(WithNested)
         .Any(rule => rule.Conditions.OfType<DateCondition>().Any());
 
@@ -63,7 +64,11 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
 
     /// <summary>Returns a value for each <see cref="Unknown"/> attribute with which its rules admit a node.</summary>
     public KeyValuePair<string, string>[] AdmittingValues() =>
-        [.. from name in Unknown from value in AdmittingValues(name).Take(1) select KeyValuePair.Create(name, value)];
+    [
+        .. from name in Unknown
+           from value in ListAcceptedValues(name).Take(1)
+           select KeyValuePair.Create(name, value),
+    ];
 
     private static string PromotionScoreName(Resource resource) => $"master-{resource.Id}";
 
@@ -75,9 +80,12 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
     {
         var name = PromotionScoreName(resource);
         if (!resource.IsPromotable || resource.IsDatabase || !_referencedNames.Contains(name)) yield break;
-        var requiredScores =
-            AdmittingValues(name).Select(each => ParseNumber(each, defaultValue: 0)).Where(each => each > 1).Distinct()
-                .OrderDescending().ToList();
+        var requiredScores = ListAcceptedValues(name)
+            .Select(each => ParseNumber(each, defaultValue: 0))
+            .Where(each => each > 1)
+            .Distinct()
+            .OrderDescending()
+            .ToList();
         // The scores of the primary and of a replica: those of a well-known agent, or else the two highest that the
         // rules ask for. If the rules ask for only one, a replica gets half of it.
         var (promoted, replica) = (resource.AgentType, requiredScores) switch
@@ -97,18 +105,18 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
     /// Returns the values of an attribute that the rules would accept. Values from comparisons come before those from
     /// tests that only ask whether the attribute is defined.
     /// </summary>
-    private IEnumerable<string> AdmittingValues(string name) => (
+    private IEnumerable<string> ListAcceptedValues(string name) => (
         from rule in cluster.Locations.SelectMany(each => each.Rules)
         from test in TestsIn(rule)
         where test.Attribute == name
         orderby test.Value is null
-        select AdmittingValues(test, isBan: rule.Score < 0)).OfType<string>();
+        select FindAcceptedValue(test, isBan: rule.Score < 0)).OfType<string>();
 
     /// <summary>
     /// Returns a value that fails the test of a banning rule, or passes that of any other rule; null if the operation
     /// suggests none. For example, a ban with "pingd lt 2" gives 2, and one with "pingd lte 2" gives 3.
     /// </summary>
-    private static string? AdmittingValues(AttributeCondition test, bool isBan) => (isBan, test.Operation) switch
+    private static string? FindAcceptedValue(AttributeCondition test, bool isBan) => (isBan, test.Operation) switch
     {
         (true, "ne" or "lt") or (false, "eq" or "gte") => test.Value,
         (true, "lte") or (false, "gt") => $"{ParseNumber(test.Value, defaultValue: 0) + 1}",
@@ -116,7 +124,10 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
         _ => null,
     };
 
-    /// <summary>Returns the attributes that a well-known agent sets, with the values that it gives them.</summary>
+    /// <summary>
+    /// Returns the attributes that a well-known agent sets. Each has a name and the value for a running instance. It
+    /// may have other values for an instance that is promoted or stopped, or whose node has lost its route.
+    /// </summary>
     private static AgentAttribute[] KnownAttributesOf(Resource resource)
     {
         var multiplier = ParseNumber(Parameter("multiplier"), defaultValue: 1);

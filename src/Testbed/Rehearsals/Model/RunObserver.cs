@@ -25,8 +25,8 @@ internal sealed class RunObserver(IReadOnlyList<RehearsedService> services)
     public NodeSet Reachable => World.Availability.Responsive;
 
     /// <summary>
-    /// Whether two partitions have quorum. One may then fence the other when a timer ends, however quiet both are until
-    /// then.
+    /// Whether two partitions have quorum. One may then fence the other when a timer ends, even if nothing changes in
+    /// the meantime.
     /// </summary>
     public bool MayFenceLater
     {
@@ -41,6 +41,7 @@ internal sealed class RunObserver(IReadOnlyList<RehearsedService> services)
 
     private World World => _world ?? throw new InvariantViolation("the run has not begun");
 
+    /// <summary>Returns options that attach this observer to a run, and end the run once it has settled.</summary>
     /// <param name="earliest">A time by which the fault has happened.</param>
     /// <param name="hold">How long nothing must change for the run to end, while all services are up.</param>
     /// <param name="timeout">
@@ -50,6 +51,7 @@ internal sealed class RunObserver(IReadOnlyList<RehearsedService> services)
     {
         StopAtFailure = false,
         Observer = Observe,
+        // The simulator ends the run early as soon as this function returns true.
         IsGivenUp = () => HasSettled(earliest, hold, timeout),
     };
 

@@ -1,6 +1,9 @@
 namespace Ocf.TestbedCli;
 
-/// <summary>Finds the services that no client uses, by the types of their agents.</summary>
+/// <summary>
+/// Finds the services of a rehearsal that no client uses directly, by the types of their agents. Examples are a ping
+/// resource, or the file system under a database.
+/// </summary>
 internal static class AuxiliaryServices
 {
     /// <summary>Agent types that serve only the cluster itself.</summary>
@@ -28,8 +31,10 @@ internal static class AuxiliaryServices
         if (helpers.Count == services.Count) return [];
         string[] supportingAgents = [.. HelperAgents, .. InfrastructureAgents];
         var supportingServices = services.Where(each => ConsistsOf(each, supportingAgents)).ToHashSet();
-        return [.. helpers, .. services.Except(supportingServices).SelectMany(each => each.Dependencies)
-            .Where(supportingServices.Contains)];
+        var userFacingServices = services.Except(supportingServices);
+        var neededSupportingServices =
+            userFacingServices.SelectMany(each => each.Dependencies).Where(supportingServices.Contains);
+        return [.. helpers, .. neededSupportingServices];
     }
 
     private static bool ConsistsOf(RehearsedService service, string[] types) =>

@@ -17,6 +17,7 @@ internal sealed class DowntimeTable(RehearsalReport report, IReadOnlyList<Rehear
     /// <summary>A downtime of at least this length is shaded.</summary>
     private static readonly TimeSpan LongDowntime = TimeSpan.FromMinutes(1);
 
+    // For each row on which the report gives advice: whether its finding applies to Ocf only, or also to Pacemaker.
     private readonly Dictionary<RehearsalRow, Attribution?> _attributions =
         report.Rehearsal.Advice.ToDictionary(each => each.Before, each => each.Whose);
 
@@ -49,12 +50,14 @@ internal sealed class DowntimeTable(RehearsalReport report, IReadOnlyList<Rehear
         if (report.Rows[service].FirstOrDefault(each => each.Fault.Name == fault.Name) is not { } row)
             return "<td class=\"quiet\">does not apply";
         var (style, text) = StyleAndTextOf(row);
+        // Fails is true only for a failure that the user has not accepted. Such a cell says which systems it affects.
         var owner = report.Fails(row) && _attributions.GetValueOrDefault(row) is { } attribution
             ? $"<small class=\"whose {attribution.Key}\">{LabelOf(attribution.Owner)}</small>"
             : "";
         return $"<td class=\"{style}\"><a href=\"#{HtmlEncode(row.Name)}\">{text}</a>{owner}";
     }
 
+    /// <summary>Returns a cell's CSS class and text, for a failure (accepted or not) or for a downtime.</summary>
     private (string Style, string Text) StyleAndTextOf(RehearsalRow row)
     {
         if (row.HasFailed) return (report.Fails(row) ? "bad" : "accepted", report.ResultOf(row));

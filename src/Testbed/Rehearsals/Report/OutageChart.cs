@@ -3,11 +3,16 @@ using Ocf.Kernel;
 
 namespace Ocf.TestbedCli;
 
-/// <summary>The part of a timeline from just before a fault until the service is back, in plain HTML.</summary>
+/// <summary>
+/// Draws one outage for the report of a rehearsal, as an HTML chart that spans the time from just before the fault
+/// until the service is back. The chart has a line for the service, for each node, and for each resource on each node.
+/// A line consists of bands: time spans with a style, such as "active".
+/// </summary>
 internal sealed class OutageChart
 {
     /// <summary>
-    /// The maximum number of runs to chart. A chart repeats and records a run, so only the worst rows get one.
+    /// The maximum number of runs to chart. For a chart, the run must be simulated again and recorded, so only the
+    /// worst rows of the report get one.
     /// </summary>
     private const int MaxRuns = 60;
 
@@ -30,6 +35,7 @@ internal sealed class OutageChart
         _outage = outage;
         var faultTicks = outage.FaultAt.Ticks;
         var end = faultTicks;
+        // Spans are the periods in which the service was down. IsLost means that it never came back.
         if (outage.Spans is [.., var last]) end = outage.IsLost ? last.From + EndlessOutageLength.Ticks : last.Until;
         var margin = BandChart.MarginOf(end - faultTicks);
         _from = Math.Max(0, faultTicks - margin);
@@ -40,6 +46,7 @@ internal sealed class OutageChart
     public static Dictionary<RehearsalRow, string> RenderWorstRows(RehearsalReport report, RehearsalRunner runner)
     {
         var maxRuns = Math.Clamp(RecordingBudget / report.Rehearsal.Source.Cluster.Resources.Count, 1, MaxRuns);
+        // A run is identified by its cell, which is the scenario for one fault, and its seed.
         var runs = report.Ranked.Take(MaxCharts).GroupBy(each => (each.Worst.Cell, each.Worst.Seed)).Take(maxRuns);
         var chartsByRun = runner.Map("drawing the worst runs", runs.ToArray(), rowsOfRun =>
         {
@@ -80,7 +87,8 @@ internal sealed class OutageChart
     }
 
     /// <summary>
-    /// Merges the bands of a node, so that they show whether it has quorum, but not its view or whether it coordinates.
+    /// Labels the bands, and merges adjacent ones of the same style. All styles of a node with quorum become "member",
+    /// so that the chart does not show the node's view or whether it coordinates.
     /// </summary>
     private static List<Band> Simplify(IEnumerable<Band> bands)
     {

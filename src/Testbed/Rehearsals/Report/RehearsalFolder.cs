@@ -6,6 +6,11 @@ namespace Ocf.TestbedCli;
 /// Writes the <c>--results</c> folder of a rehearsal: the HTML page, JUnit, CSV, the scenarios, and full timelines of
 /// the worst runs.
 /// </summary>
+/// <remarks>
+/// A row of the report is the effect of one fault on one service. A run belongs to a cell, which is the scenario for
+/// one fault on one node. The rehearsal also runs a swarm of random faults. Each failure of the swarm is shrunk, that
+/// is, reduced to the smallest scenario that still fails in the same way.
+/// </remarks>
 internal sealed class RehearsalFolder(string folder, RehearsalReport report, RehearsalRunner runner)
 {
     public const string IndexFile = "index.html";
@@ -20,8 +25,11 @@ internal sealed class RehearsalFolder(string folder, RehearsalReport report, Reh
     private const int MinShrinkRuns = 10;
 
     private readonly Rehearsal _rehearsal = report.Rehearsal;
+
+    // The names of the scenario and timeline files written so far, to which the HTML page can link.
     private readonly HashSet<string> _files = [];
 
+    /// <summary>Writes all files of the folder.</summary>
     /// <param name="timelines">
     /// The number of rows that get a page with every event. The same number of swarm failures get one.
     /// </param>
@@ -29,19 +37,29 @@ internal sealed class RehearsalFolder(string folder, RehearsalReport report, Reh
     {
         var swarm = _rehearsal.Swarm;
         var ranked = report.Ranked.ToList();
-        // Rows that share their worst run have the same events, so one row of each run comes first.
+        // Several rows may have the same worst run, and their timelines would be identical. So move one row of each
+        // distinct run to the front, where it gets a timeline.
         var firstOfEachRun = ranked.DistinctBy(each => (each.Worst.Cell, each.Worst.Seed)).Take(timelines);
         ranked = [.. firstOfEachRun.Union(ranked)];
+
+        // Write the scenarios of the highest-ranked rows, and that of the swarm.
         var maxScenarios = Math.Max(timelines, ScenarioFileBudget / _rehearsal.Source.Cluster.Resources.Count);
         foreach (var (row, worst) in ranked.Take(maxScenarios))
             SaveScenario(row.Name, worst.Cell.WriteScenario(row.Service, _rehearsal.Seeds, row.ExceededLimit));
         SaveScenario(RehearsalSwarm.Name, swarm.Text);
-        // A run of the swarm is several times as long as another, and shrinking must not outlast the rehearsal.
-        var shrinkRuns = Math.Max(MinShrinkRuns, _rehearsal.Runs / 8 / Math.Max(1, swarm.Failures.Count));
+
+        // Shrink each distinct failure of the swarm, beginning with those that the user has not accepted. A run of the
+        // swarm takes several times as long as a row's run, so all shrinking together gets only a fraction of the
+        // rehearsal's number of runs. runner.Map runs jobs in parallel, and its first argument names the phase.
+        const int rehearsalRunsPerShrinkRun = 8;
+        var totalShrinkRuns = _rehearsal.Runs / rehearsalRunsPerShrinkRun;
+        var shrinkRuns = Math.Max(MinShrinkRuns, totalShrinkRuns / Math.Max(1, swarm.Failures.Count));
         var shrunk = runner.Map(
             "shrinking the random faults", [.. swarm.Failures.OrderBy(report.IsAccepted).DistinctBy(each => each.Name)],
             failure => (failure.Name, Text: swarm.Shrink(failure, shrinkRuns, stop)));
         foreach (var (name, text) in shrunk) SaveScenario(name, text);
+
+        // Write the timelines of the shrunk failures and of the worst rows.
         var swarmTimelines = runner.Map(
             "writing their timelines", [.. shrunk.Take(timelines)],
             each => SaveTimeline(each.Name, RecordTimeline(each)));
@@ -50,6 +68,8 @@ internal sealed class RehearsalFolder(string folder, RehearsalReport report, Reh
             "writing the timelines of the worst rows", [.. ranked.Take(timelines)],
             each => SaveTimeline(each.Row.Name, each.Worst.Cell.RecordTimeline(each.Worst.Seed)));
         _files.UnionWith(rowTimelines);
+
+        // The page links to the files above, so it is written after them.
         TextFile.Save(Path.Combine(folder, IndexFile), page => new RehearsalPage(report, charts, _files, page).Write());
         AtomicOutputFile.Write(
             Path.Combine(folder, JUnitDocument.FileName), stream => RehearsalTables.WriteJUnit(report, stream));

@@ -17,8 +17,11 @@ internal static class RehearsalJson
         json.WriteString("cluster", rehearsal.Name);
         json.WriteString("caveat", Rehearsal.Caveat);
         json.WriteBoolean("passed", report.Passes);
+
+        // The user may accept known failures. List the others, and the acceptances that no failure has matched.
         WriteStrings(json, "notAccepted", report.Unaccepted.Select(each => $"{each}"));
         WriteStrings(json, "acceptedButAbsent", report.UnusedAcceptances.Select(each => $"{each.Line}"));
+        // Auxiliary services are those that no client uses.
         WriteStrings(json, "auxiliary", report.Auxiliary.Select(each => each.Id));
         WriteObjects(json, "importRemarks", rehearsal.Source.Remarks, remark =>
         {
@@ -28,6 +31,8 @@ internal static class RehearsalJson
             json.WriteString("what", remark.What);
             json.WriteBoolean("assumed", remark.IsAssumption);
         });
+
+        // A row is the result of one service under one fault. Each advice names the row that it improves (Before).
         var advice = rehearsal.Advice.ToDictionary(each => each.Before);
         WriteObjects(json, "faults", rehearsal.Rows, row =>
         {
@@ -40,6 +45,8 @@ internal static class RehearsalJson
             json.WriteNumber("worstSeed", row.WorstOutage?.Seed ?? rehearsal.Seeds.All().First());
             if (advice.TryGetValue(row, out var rowAdvice)) Write(json, rowAdvice);
         });
+
+        // The swarm is the part of the rehearsal that injects random faults.
         json.WriteNumber("randomRuns", rehearsal.Swarm.Runs);
         WriteObjects(json, "randomFailures", rehearsal.Swarm.Failures, failure =>
         {
@@ -50,7 +57,9 @@ internal static class RehearsalJson
             json.WriteBoolean("accepted", report.IsAccepted(failure));
             Write(json, failure.Attribution, failure.Commands);
         });
+
         WriteObjects(json, "doctor", rehearsal.DoctorFindings, found => Write(json, found));
+        // The durations that the simulation used, each with its basis: measured by the user, in the lab, or guessed.
         WriteObjects(json, "times", rehearsal.Times, source =>
         {
             json.WriteString("of", source.Subject);
@@ -61,6 +70,10 @@ internal static class RehearsalJson
         json.WriteEndObject();
     }
 
+    /// <summary>
+    /// Writes the remedy for a row, and the row's figures with that remedy applied. The remedy's key is "faster" if the
+    /// service recovers safely even without it, and "cure" otherwise.
+    /// </summary>
     private static void Write(Utf8JsonWriter json, Advice advice)
     {
         json.WriteString(advice.Before.RecoversSafely ? "faster" : "cure", advice.Remedy);
@@ -73,6 +86,7 @@ internal static class RehearsalJson
         json.WriteEndObject();
     }
 
+    /// <summary>Writes a problem that <c>ocf doctor</c> found in the configuration.</summary>
     private static void Write(Utf8JsonWriter json, DoctorFinding found)
     {
         json.WriteString("kind", found.Finding.Kind);
@@ -84,6 +98,7 @@ internal static class RehearsalJson
         Write(json, found.Whose, found.Commands);
     }
 
+    /// <summary>Writes a remedy's commands, and whether the problem affects Pacemaker, Ocf or both ("whose").</summary>
     private static void Write(Utf8JsonWriter json, Attribution? attribution, IReadOnlyList<string> commands)
     {
         WriteStrings(json, "commands", commands);

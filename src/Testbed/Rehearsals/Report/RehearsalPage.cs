@@ -41,6 +41,7 @@ internal sealed class RehearsalPage(
             <span class="quiet">{_rehearsal.SizeText}</span><br>{Rehearsal.Caveat}</p>
             {new DowntimeTable(report, report.MainServices).ToHtml()}
             """);
+        // The overview tables of the remaining services.
         WriteCollapsed(services => page.WriteLine(new DowntimeTable(report, services).ToHtml()));
         page.WriteLine($"""
             <p class="note">A time with ≈ rests on a guess, and a shaded one is a minute or more.
@@ -49,6 +50,7 @@ internal sealed class RehearsalPage(
         foreach (var section in _sections.Findings) Write(section, "findings");
         WriteRandomFaults();
         foreach (var section in _sections.Import) Write(section, "notes");
+        // The details: one row for each service and fault, with the worst run.
         Write(report.MainServices);
         WriteCollapsed(Write);
         foreach (var section in _sections.Notes) Write(section, "notes");
@@ -85,6 +87,7 @@ internal sealed class RehearsalPage(
         page.WriteLine($"<ul class=\"findings\">{string.Concat(items)}</ul>");
     }
 
+    /// <summary>Writes a section as a list with the CSS class <paramref name="style"/>, unless it is empty.</summary>
     private void Write(ReportSection section, string style)
     {
         var items = string.Concat(section.Items.Select(item => RenderItem(item)));
@@ -104,6 +107,7 @@ internal sealed class RehearsalPage(
         return head + owner + lines + commands + $"{footer}</li>\n";
     }
 
+    /// <summary>Writes, for each service, a heading and the rows of its faults.</summary>
     private void Write(IReadOnlyList<RehearsedService> services)
     {
         foreach (var service in services)
@@ -116,6 +120,7 @@ internal sealed class RehearsalPage(
         }
     }
 
+    /// <summary>Writes one row: a line with its downtimes, which expands to the chart of its worst run.</summary>
     private void Write(RehearsalRow row)
     {
         // A row that has failed shows its result instead of times. It is marked bad unless the user has accepted that.
@@ -151,6 +156,7 @@ internal sealed class RehearsalPage(
         return $"If this is intended, add {Rehearsal.FormatList(unaccepted)} to the file of <code>--accept</code>.";
     }
 
+    /// <summary>Returns the links to the timeline and the scenario file of the named run, where these exist.</summary>
     private string Links(string name) => Link($"{name}.html", "Every event") + Link($"{name}.yaml", "Scenario");
 
     private string Link(string file, string text) =>

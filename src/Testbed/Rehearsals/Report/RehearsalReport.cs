@@ -6,6 +6,10 @@ namespace Ocf.TestbedCli;
 /// Derives what all output formats of a rehearsal share: the verdict, and which services are shown first and which are
 /// folded away.
 /// </summary>
+/// <remarks>
+/// A row is the result of one fault for one service. A failure is accepted if the user has listed it as known, and then
+/// does not fail the rehearsal. A service's failure pattern is the list of faults under which it fails.
+/// </remarks>
 internal sealed class RehearsalReport
 {
     /// <summary>More services do not fit on a screen.</summary>
@@ -24,18 +28,12 @@ internal sealed class RehearsalReport
         UnusedAcceptances = [.. accepted.All.Except(Failures.SelectMany(accepted.FindAcceptances))];
         var all = rehearsal.Cluster.Services;
         var auxiliary = AuxiliaryServices.Find(all);
-        // Folding must not hide a failure that no other service shows.
+        // An auxiliary service is one that no client uses. Fold it away only if the other services show all its
+        // failures too.
         var shownFailures = all.Except(auxiliary).SelectMany(FailurePatternOf).ToHashSet();
         Auxiliary =
             [.. all.Where(each => auxiliary.Contains(each) && FailurePatternOf(each).All(shownFailures.Contains))];
-        // Rank one service of each failure pattern first, or hundreds that fail alike would hide the one that differs.
-        // Services without a failure have an empty pattern, and come last.
-        var ranked = from service in all.Except(Auxiliary)
-                     group service by string.Join(' ', FailurePatternOf(service)) into samePattern
-                     from each in samePattern.OrderByDescending(
-                         candidate => Rows[candidate].Max(row => row.WorstDowntime)).Index()
-                     orderby samePattern.Key == "", each.Index
-                     select each.Item;
+        var ranked = RankServices(all.Except(Auxiliary));
         MainServices = [.. ranked.Take(MaxMainServices).OrderBy(each => each.Index)];
         FurtherServices = [.. all.Except(Auxiliary).Except(MainServices)];
     }
@@ -99,7 +97,10 @@ internal sealed class RehearsalReport
         }
     }
 
-    /// <summary>The rows with their worst runs, with those that most deserve a timeline first.</summary>
+    /// <summary>
+    /// The rows that have an outage, each with its worst one. Those that most deserve a timeline come first: rows of
+    /// main services, then rows that fail, and then the more severe.
+    /// </summary>
     public IEnumerable<(RehearsalRow Row, Outage Worst)> Ranked =>
         from row in Rehearsal.Rows
         from worst in new[] { row.WorstOutage }.OfType<Outage>()
@@ -114,6 +115,20 @@ internal sealed class RehearsalReport
     public bool IsAccepted(SwarmFailure failure) => failure.Lines.All(Accepted.Covers);
 
     public string ResultOf(RehearsalRow row) => row.Result + (IsAccepted(row) ? " (accepted)" : "");
+
+    /// <summary>
+    /// Orders services by how much they deserve to be shown: the worst service of each failure pattern, then the second
+    /// worst of each, and so on. Otherwise hundreds that fail alike would hide the one that differs. Services without a
+    /// failure come last.
+    /// </summary>
+    private IEnumerable<RehearsedService> RankServices(IEnumerable<RehearsedService> services) =>
+        from service in services
+        group service by string.Join(' ', FailurePatternOf(service)) into samePattern
+        let hasNoFailure = samePattern.Key == ""
+        let worstFirst = samePattern.OrderByDescending(candidate => Rows[candidate].Max(row => row.WorstDowntime))
+        from ranked in worstFirst.Index()
+        orderby hasNoFailure, ranked.Index
+        select ranked.Item;
 
     /// <summary>Returns the faults under which a service fails. Services with equal patterns fail alike.</summary>
     private IEnumerable<(string Fault, bool IsUnsafe)> FailurePatternOf(RehearsedService service) =>

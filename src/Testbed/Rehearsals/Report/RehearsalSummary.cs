@@ -6,6 +6,11 @@ namespace Ocf.TestbedCli;
 /// The first screen of a rehearsal's text: the verdict, the worst result of each service, and the most important
 /// fixes. It fits 24 rows of 80 columns for any cluster, and what it cuts off is in the details.
 /// </summary>
+/// <remarks>
+/// A <see cref="RehearsalRow"/> is the result of one service under one fault. A fix is a change of the cluster file
+/// that the rehearsal has tried, or that 'ocf doctor' suggests. The user may accept a failure, which then needs no fix.
+/// Auxiliary services are those that no client uses, and that show no failure of their own.
+/// </remarks>
 internal sealed class RehearsalSummary(RehearsalReport report, Terminal terminal)
 {
     private const int ScreenRows = 24;
@@ -56,7 +61,7 @@ internal sealed class RehearsalSummary(RehearsalReport report, Terminal terminal
         return fitted;
     }
 
-    /// <summary>One row for each service, worst first. The last row counts those for which there is no room.</summary>
+    /// <summary>One line for each service, worst first. A last line counts those for which there is no room.</summary>
     private IEnumerable<string> ServiceLines(int availableRows)
     {
         var worst = _rehearsal.Cluster.Services.Except(report.Auxiliary)
@@ -124,15 +129,14 @@ internal sealed class RehearsalSummary(RehearsalReport report, Terminal terminal
     }
 
     /// <summary>
-    /// Returns one fix for each change that helped a row, the one that helps most rows first. Its effect is described
-    /// by the row with the worst harm, preferably of a service that clients use. <c>Before</c> is the row as it is
-    /// without the fix.
+    /// Returns one fix for each change that improved a row, the change that improves most rows first.
     /// </summary>
     private IEnumerable<RankedFix> FixesForRows() =>
         from advice in _rehearsal.Advice
         where advice.Change is not null && !report.IsAccepted(advice.Before)
         group advice by advice.Change ?? "" into sameChange
         orderby sameChange.Count() descending
+        // Before is the row without the fix. The effect is shown on the worst row, preferably not of an auxiliary.
         let worst = sameChange.OrderBy(each => HarmOf(each.Before))
             .ThenBy(each => report.Auxiliary.Contains(each.Before.Service)).First()
         select new RankedFix(sameChange.Key, EffectOf(worst), HarmOf(worst.Before), worst.Fixes);

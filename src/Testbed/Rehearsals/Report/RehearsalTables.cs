@@ -27,9 +27,9 @@ internal static class RehearsalTables
     private static JUnitCase ToTestCase(RehearsalRow row, RehearsalReport report)
     {
         if (!row.HasFailed) return new JUnitCase(row.Fault.Name, JUnitResult.Passed);
-        return new JUnitCase(
-            row.Fault.Name, report.Fails(row) ? JUnitResult.Failure : JUnitResult.Skipped, OutcomeOf(row),
-            $"{row.Title}: {report.ResultOf(row)}", row.Why);
+        // A failure that the user has accepted is reported as skipped, so that it does not fail the build.
+        var result = report.Fails(row) ? JUnitResult.Failure : JUnitResult.Skipped;
+        return new JUnitCase(row.Fault.Name, result, OutcomeOf(row), $"{row.Title}: {report.ResultOf(row)}", row.Why);
     }
 
     private static IEnumerable<JUnitCase> RandomCases(RehearsalReport report)

@@ -28,11 +28,16 @@ internal sealed class RehearsalText(RehearsalReport report, Terminal terminal)
         var verdict = report.Passes ? terminal.ColorSuccess(report.Verdict) : terminal.ColorFailure(report.Verdict);
         new RehearsalSummary(report, terminal).Write();
         output.WriteLine($"\n{DetailsSeparator}");
+        // One table for each service. Auxiliary services, which no client uses, come last.
         foreach (var service in rehearsal.Cluster.Services.Except(report.Auxiliary)) Write(service);
         if (report.Auxiliary.Count > 0) output.WriteLine("\nAuxiliary resources");
         foreach (var service in report.Auxiliary) Write(service);
+
+        // The failures of the swarm. Those that the user has not accepted with --accept are highlighted.
         output.WriteLine($"\n{RehearsalSwarm.Title}: {rehearsal.Swarm.Summary}");
-        foreach (var failure in rehearsal.Swarm.Failures) Write(sections.ItemOf(failure), !report.IsAccepted(failure));
+        foreach (var failure in rehearsal.Swarm.Failures)
+            Write(sections.ItemOf(failure), isBad: !report.IsAccepted(failure));
+
         foreach (var section in sections.Findings.Concat(sections.Import).Concat(sections.Notes)) Write(section);
         output.WriteLine($"\n{verdict}");
         if (!report.Passes)
@@ -43,10 +48,15 @@ internal sealed class RehearsalText(RehearsalReport report, Terminal terminal)
             output.WriteLine("With '--results DIR' each fault comes with its scenario and its timeline.");
     }
 
+    /// <summary>
+    /// Prints a service's table, with a row for each fault: the median and the worst downtime, and under "times" whether
+    /// the durations behind them were measured or guessed.
+    /// </summary>
     private void Write(RehearsedService service)
     {
         var heading = $"{service.Id} is down when";
         var rows = report.Rows[service];
+        // Each title is indented by two spaces.
         var width = rows.Select(row => row.Title.Length + 2).Append(heading.Length).Append(TitleWidth).Max();
         terminal.Output.WriteUnwrapped($"\n{heading.PadRight(width)} {FormatColumns("median", "worst", "times")}");
         foreach (var row in rows)
@@ -68,6 +78,7 @@ internal sealed class RehearsalText(RehearsalReport report, Terminal terminal)
         foreach (var command in item.Commands) terminal.Output.WriteUnwrapped($"    {command}");
     }
 
+    /// <summary>Formats a row's downtimes, or else its failure, which is dimmed if the user has accepted it.</summary>
     private string FormatFigures(RehearsalRow row)
     {
         if (report.Fails(row)) return terminal.ColorFailure(row.FailureText);

@@ -6,12 +6,15 @@ namespace Ocf.TestbedCli;
 /// <summary>A heading of a report, and its items.</summary>
 internal sealed record ReportSection(string Title, ReportItem[] Items);
 
-/// <summary>A finding or a note. Its lines follow the head, and the commands follow them.</summary>
+/// <summary>
+/// A finding or a note in a rehearsal's report. It is printed as the headline (<c>Head</c>), then the lines, and then
+/// the commands.
+/// </summary>
 internal sealed record ReportItem(string Head, params string[] Lines)
 {
     /// <summary>
-    /// The heading above the commands. A remedy is worded for a cluster.yaml, while its commands are for the imported
-    /// cluster.
+    /// The heading above the commands. The lines describe a remedy in terms of Ocf's cluster file, and the commands
+    /// apply the same remedy to the Pacemaker cluster from which the file was imported.
     /// </summary>
     public const string CommandsTitle = "In Pacemaker:";
 
@@ -46,16 +49,10 @@ internal sealed class ReportSections(RehearsalReport report)
         new("What is accepted, but did not occur", [.. report.UnusedAcceptances.Select(ItemOf)]),
     ];
 
+    /// <summary>The sections on what the rehearsal's results rest on.</summary>
     public ReportSection[] Notes =>
     [
-        new("Where the times come from (a row is marked by the least reliable one)",
-        [
-            .. from similar in _rehearsal.Times.GroupBy(each => each.Basis)
-               orderby similar.Key descending
-               let subjectsByTimes = similar.GroupBy(each => each.Times, each => each.Subject)
-               select new ReportItem(Explain(similar.Key),
-                   [.. subjectsByTimes.Select(items => $"{Rehearsal.FormatList(items)}: {items.Key}")]),
-        ]),
+        new("Where the times come from (a row is marked by the least reliable one)", DescribeTimeSources()),
         new("What is assumed", [.. _rehearsal.Assumed.Select(each => new ReportItem(each))]),
     ];
 
@@ -65,6 +62,20 @@ internal sealed class ReportSections(RehearsalReport report)
         {
             Attribution = failure.Attribution, Commands = failure.Commands,
         };
+
+    /// <summary>
+    /// Returns one item for each source (<c>Basis</c>) of the simulated durations, such as the user's measurements or
+    /// the lab. Agents and devices with the same durations share a line.
+    /// </summary>
+    private ReportItem[] DescribeTimeSources() =>
+    [
+        .. from sameSource in _rehearsal.Times.GroupBy(each => each.Basis)
+           orderby sameSource.Key descending
+           let subjectsByTimes = sameSource.GroupBy(each => each.Times, each => each.Subject)
+           select new ReportItem(
+               Explain(sameSource.Key),
+               [.. subjectsByTimes.Select(items => $"{Rehearsal.FormatList(items)}: {items.Key}")]),
+    ];
 
     private static ReportItem ItemOf(Acceptance accepted) => new(
         $"{accepted.Line}{(accepted.Reason == "" ? "" : ": ")}{accepted.Reason} ({Path.GetFileName(accepted.Place)})");
@@ -115,27 +126,37 @@ internal sealed class ReportSections(RehearsalReport report)
     };
 
     /// <summary>
-    /// Builds a section from the advice for the matching rows. A row is the effect of one fault on one service, and an
-    /// advice has it <c>Before</c> and <c>After</c> the remedy. Rows with the same explanation, remedy and attribution
-    /// share one item, which has a line for each fault. Auxiliary services, which no client uses, come last.
+    /// Builds a section from the advice for the matching rows. A row is the effect of one fault on one service. Each
+    /// advice holds the row as rehearsed (<c>Before</c>), and the row with the remedy applied (<c>After</c>).
     /// </summary>
-    private ReportSection SectionOf(string title, Func<RehearsalRow, bool> includesRow) => new(title,
-    [
-        .. from advice in _rehearsal.Advice
-           where includesRow(advice.Before)
-           orderby report.Auxiliary.Contains(advice.Before.Service), advice.Before.Service.Index
-           group advice by (advice.Before.Why, advice.Remedy, advice.Whose) into similar
-           let adviceByFault = similar.Where(each => each.Before.Runs > 0).GroupBy(each => each.Before.Fault.Title)
-           select new ReportItem(
-               $"{Rehearsal.FormatList(similar.Select(each => each.Before.Service.Id))}: {similar.Key.Why}",
-               [similar.Key.Remedy, .. adviceByFault.Select(DescribeEffect)])
-           {
-               Attribution = similar.Key.Whose,
-               Commands = [.. similar.Select(each => each.Commands).Distinct().SelectMany(items => items)],
-           },
-    ]);
+    private ReportSection SectionOf(string title, Func<RehearsalRow, bool> includesRow)
+    {
+        // Auxiliary services, which no client uses, come last.
+        var sortedAdvice = _rehearsal.Advice
+            .Where(advice => includesRow(advice.Before))
+            .OrderBy(advice => report.Auxiliary.Contains(advice.Before.Service))
+            .ThenBy(advice => advice.Before.Service.Index);
 
-    /// <summary>Describes the effect of a change on the service that fares worst.</summary>
+        // Rows with the same explanation, remedy and attribution (Whose) share one item, with a line for each fault.
+        var items = new List<ReportItem>();
+        foreach (var similar in sortedAdvice.GroupBy(advice => (advice.Before.Why, advice.Remedy, advice.Whose)))
+        {
+            var (explanation, remedy, attribution) = similar.Key;
+            var services = Rehearsal.FormatList(similar.Select(each => each.Before.Service.Id));
+            var adviceByFault = similar.Where(each => each.Before.Runs > 0).GroupBy(each => each.Before.Fault.Title);
+            items.Add(new ReportItem($"{services}: {explanation}", [remedy, .. adviceByFault.Select(DescribeEffect)])
+            {
+                Attribution = attribution,
+                Commands = [.. similar.Select(each => each.Commands).Distinct().SelectMany(commands => commands)],
+            });
+        }
+
+        return new ReportSection(title, [.. items]);
+    }
+
+    /// <summary>
+    /// Describes what one fault does to the service that fares worst, and the result with the remedy if that was tried.
+    /// </summary>
     private static string DescribeEffect(IGrouping<string, Advice> similar)
     {
         var worst = similar.OrderBy(each => (each.Before.WorstOutage?.Severity, each.After?.WorstDowntime)).Last();

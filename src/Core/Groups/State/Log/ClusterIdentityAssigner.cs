@@ -9,6 +9,10 @@ namespace Ocf.Groups;
 /// committed. Otherwise a partition during the first start could leave nodes with two identities, which never work
 /// together.
 /// </summary>
+/// <remarks>
+/// The leader of a view proposes an identity in its first log entry (<see cref="CreateProposal"/>). Each node stores
+/// the identity when that entry is committed (<see cref="AdoptCommitted"/>).
+/// </remarks>
 internal sealed class ClusterIdentityAssigner
 {
     // A random number from the host, which becomes the identity's ID.
@@ -31,15 +35,17 @@ internal sealed class ClusterIdentityAssigner
     /// Returns the identity that this node proposes in its first entry as the leader of a view; null if none is needed.
     /// </summary>
     /// <param name="isLogEmpty">
-    /// Whether the log is empty. After a restore from a backup all members are newcomers, with new disks, but the log
-    /// is not empty and the cluster is not new.
+    /// Whether the replicated log is empty. A cluster is new only if the log is empty and all members are newcomers
+    /// (nodes whose store was empty or rolled back). After a restore from a backup all members are newcomers too, but
+    /// the log is not empty.
     /// </param>
     public ClusterIdentity? CreateProposal(Instant now, View view, bool isLogEmpty)
     {
         if (Cluster is not null || view.Level < FeatureLevel.Identity) return null;
         // The ID is the random number, but never zero.
         var id = Math.Max(_entropy, 1);
-        var date = _start.Date + (now - _start.At).Ticks / TimeSpan.TicksPerSecond;
+        var secondsSinceStart = (now - _start.At).Ticks / TimeSpan.TicksPerSecond;
+        var date = _start.Date + secondsSinceStart;
         var isNewCluster = isLogEmpty && view.Newcomers == view.Nodes;
         return new ClusterIdentity(id, date, isNewCluster, view.Id.Epoch);
     }

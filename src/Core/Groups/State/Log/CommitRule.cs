@@ -9,9 +9,13 @@ namespace Ocf.Groups;
 /// must report their logs so that a new leader misses no committed entry. Both are majorities, so that they overlap.
 /// </summary>
 /// <remarks>
-/// There are two exceptions. In a two-node cluster, one node may continue alone while it holds the
-/// <see cref="Authority"/>, which is the right to commit without its peer. Whatever was committed without the peer is
-/// then on that node's own disk. And if the view has electorates, their rules replace all of these.
+/// There are two exceptions.
+/// <list type="bullet">
+/// <item>In a two-node cluster, one node may continue alone while it holds the <see cref="Authority"/>, which is the
+/// right to commit without its peer. Whatever was committed without the peer is then on that node's own disk.</item>
+/// <item>If the view has electorates, their rules (<see cref="Quorum"/>) replace both the majority rule and the
+/// two-node rule.</item>
+/// </list>
 /// </remarks>
 internal sealed class CommitRule(Authority authority)
 {

@@ -5,6 +5,10 @@ namespace Ocf.Groups;
 /// <summary>
 /// The leader's view of one follower's replication progress, as in Raft. The leader has one for its own disk too.
 /// </summary>
+/// <remarks>
+/// The leader sends log entries in batches (<see cref="EntriesGiven"/>). A batch's size limit lies between
+/// <c>EntriesGiven.LeastLength</c>, the minimum, and <c>EntriesGiven.Length</c>, the maximum.
+/// </remarks>
 internal sealed class FollowerProgress
 {
     /// <summary>A follower that answers within this time has spare capacity on its link and its disk.</summary>

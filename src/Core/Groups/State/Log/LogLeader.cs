@@ -229,8 +229,8 @@ internal sealed class LogLeader
     }
 
     /// <summary>
-    /// Tries to commit again, because fewer members may now be enough: the peer of a pair is off, or the electorate has
-    /// changed.
+    /// Tries to commit again, because fewer members may now be a write quorum: the other node of a two-node cluster is
+    /// known to be off, or the electorate has changed.
     /// </summary>
     public void OnRuleChanged(Effects effects)
     {
@@ -358,6 +358,7 @@ internal sealed class LogLeader
         // A member that only lags gets entries for as long as they are cached, because after a snapshot its clients
         // would not know what they have missed. A member that has just joined, and has acknowledged nothing yet, gets
         // the snapshot if it lacks any entry that the snapshot covers.
+        // BornOf returns the epoch of the view in which the node joined.
         var wasInEarlierView = _view.BornOf(node) < _view.Id.Epoch;
         var isEstablishedMember = wasInEarlierView || follower.MatchIndex > 0;
         var snapshotThreshold = isEstablishedMember ? _log.OldestPosition : _log.Snapshot.At.Position;
@@ -382,6 +383,7 @@ internal sealed class LogLeader
     /// </summary>
     private void SendCommit(NodeId node, FollowerProgress follower, Effects effects)
     {
+        // ShouldDeferSending is true if the last entry is a client's change.
         var canUseNotices = ShouldDeferSending && _view.Level >= FeatureLevel.CommitNotices;
         // A member that is catching up needs a batch, even an empty one, because only a batch shows it that it is done.
         var isCatchingUp = follower.SentCommitIndex < _firstIndexOfView || follower.MatchIndex < CommitIndex;

@@ -25,9 +25,7 @@ namespace Ocf.Groups;
 /// with its own state without having met its peer, although the peer may have worked alone meanwhile.
 /// </para>
 /// <para>
-/// This folder replicates the log of commands. Each node has a <c>LogMember</c> and stores its copy in a
-/// <c>ReplicatedLog</c>. In each view one <c>LogLeader</c> orders the commands, tracks each <c>FollowerProgress</c>,
-/// and commits by the <c>CommitRule</c>. <c>SnapshotReceiver</c> serves a member that is too far behind for the log.
+/// The term of a log entry is the id of the view in which it was written, packed into one number (<c>Id.Packed</c>).
 /// </para>
 /// </remarks>
 internal sealed class LogMember(
@@ -68,8 +66,8 @@ internal sealed class LogMember(
     // The commit index as a follower. While this node leads, LocalLeader has the current value.
     private ulong _commitIndex;
 
-    // The number of the cluster's generation, which is comparable with log terms: entries with a lower term belong to
-    // an earlier generation.
+    // The number of the cluster's generation. It is on the same scale as log terms, so an entry whose term is lower
+    // than this number belongs to an earlier generation.
     private ulong _generation;
 
     // Whether this incarnation has caught up with a leader in any view.
@@ -109,6 +107,7 @@ internal sealed class LogMember(
     /// </summary>
     public bool HasBacklog => _backlogEnd is { } backlogEnd && log.Last.Position < backlogEnd;
 
+    /// <summary>The warnings about the log that this node shows in its status.</summary>
     public IEnumerable<Finding> Findings
     {
         get
@@ -116,6 +115,8 @@ internal sealed class LogMember(
             // In a two-node cluster, the peer was lost after this node returned but before this node had caught up.
             if (IsBehind && _commitRule.CanSurvivorCommitAlone && View?.Members.Count == 1)
                 yield return BehindPeerWarning.Of();
+
+            // All members have reported, but too many of them are behind for a leader to be chosen.
             var isLeaderlessAfterAllReports = View is { Members.Count: > 1 } view && Leader is null
                 && view.Members.All(each => _reports[each.Node.Index] is not null);
             if (isLeaderlessAfterAllReports) yield return BehindAbsentNodesWarning.Of();
@@ -145,6 +146,8 @@ internal sealed class LogMember(
         // the other could still continue without it as the survivor.
         Invariant.That(
             !PairRules.SurvivorCommitsAlone(votes) || votes.Nodes.All(node => node.Votes <= 1), votes.Nodes.Count);
+
+        // The new configuration may have more nodes, so grow the array of reports.
         votes.MemberNodes.MakeRoomIn(ref _reports);
     }
 
@@ -204,7 +207,7 @@ internal sealed class LogMember(
     }
 
     /// <summary>
-    /// Handles nodes becoming known off, which may give the survivor of a pair the <see cref="Authority"/>.
+    /// Handles nodes becoming known off, which may allow the survivor of a pair to commit alone.
     /// </summary>
     public void OnKnownOff(Effects effects)
     {
@@ -232,10 +235,13 @@ internal sealed class LogMember(
     /// yet.
     /// </summary>
     /// <remarks>
-    /// In both cases part of the history may be lost, and that part may have issued fencing tokens, which are epochs or
-    /// revisions. The view has therefore jumped to a much higher epoch. The leader applies its whole log, and makes a
-    /// snapshot at a position that jumps likewise, so that new tokens exceed the lost ones. Every other member then
-    /// gets that snapshot, which replaces whatever it applied in the lost part of the history.
+    /// In both cases part of the history may be lost, and clients may hold fencing tokens from that part. A token is an
+    /// epoch or a revision, which is a position in the log. New tokens must exceed the lost ones, so both numbers jump:
+    /// <list type="number">
+    /// <item>The view has already jumped to a much higher epoch.</item>
+    /// <item>The leader applies its whole log, and stores a snapshot at a much higher position.</item>
+    /// <item>Each other member gets that snapshot, which replaces whatever it applied of the lost history.</item>
+    /// </list>
     /// </remarks>
     /// <returns>True if the state has been replaced.</returns>
     public bool TryStartLeadingAfterGap(StateEditor editor, Effects effects)
@@ -274,10 +280,12 @@ internal sealed class LogMember(
             return;
         }
 
+        // The leader uses the report to start replicating. A coordinator that does not lead names the leader in reply.
         if (LocalLeader is not null) LocalLeader.OnReport(from, report, effects);
         else if (View.Coordinator == self && Leader is { } leader) effects.Send(from, new LogLed(View.Id, leader));
     }
 
+    /// <summary>Handles the coordinator's announcement of the leader.</summary>
     public void OnLeaderNamed(LogLed notice, Effects effects)
     {
         if (notice.View != View?.Id || Leader is not null) return;
@@ -307,7 +315,7 @@ internal sealed class LogMember(
         // A log with an entry of this view has everything that was committed in earlier views.
         if (log.Last.Term == View.Id.Packed)
         {
-            // The end of the backlog follows the leader's commit index until an entry of this view has been applied.
+            // Until this node has applied an entry of this view, each batch moves the catch-up target forward.
             var hasAppliedEntryOfView = machine.LastApplied.Term == View.Id.Packed;
             if (_backlogEnd is null || !hasAppliedEntryOfView) _backlogEnd = leaderCommitIndex;
             MarkCaughtUp(effects);
@@ -437,7 +445,7 @@ internal sealed class LogMember(
         var hasTakenOver = _commitRule.CanSurvivorCommitAlone && view.Members.Count == 1
             && CountEpochsSinceLastEntry(view) > EpochGaps.Takeover;
 
-        // After a gap in the epochs (a new generation or a takeover), TrySkipRevisions starts the leader instead.
+        // After a new generation or a takeover, TryStartLeadingAfterGap starts the leader instead.
         if (IsLogOfCurrentGeneration && !hasTakenOver) StartLeading(view, effects);
     }
 
@@ -486,7 +494,8 @@ internal sealed class LogMember(
     /// <summary>Whether catching up in this view must be announced to other components as <c>LogCaughtUp</c>.</summary>
     private bool MustReportCatchUp(View view)
     {
-        // A view has required nodes while the option 'two-node' changes, and electorates under a special quorum rule.
+        // A view has required nodes while the option 'two-node' is being turned on or off. It has electorates under a
+        // quorum rule other than the majority or 'two-node'.
         if (!view.Required.IsEmpty || view.Electorates is not null) return true;
         var mayHaveBeenBehind = view.Newcomers.Contains(self) || IsPairWithPeer(view);
         return view.Level >= FeatureLevel.NewDisks && mayHaveBeenBehind;

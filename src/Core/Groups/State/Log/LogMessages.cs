@@ -3,10 +3,19 @@ using Ocf.Nodes;
 
 namespace Ocf.Groups;
 
+// The messages and timers of the replicated log, which follows Raft. A point in the log is a term and a position
+// (Raft's index). The term is the id of a view, packed into one number.
+//
+// [Wire] gives a message's number in the protocol, and [Since] the first protocol level that has it. IsPlausible is
+// false for a message that no correct node could send. A message normally leaves only after the writes that caused it
+// are on disk, and MayOvertake lifts that rule.
+
 /// <summary>
 /// Reports the end of a member's log: first to the coordinator of the view, which chooses the leader from the reports,
-/// and then to the leader. A point in the log is a term, which is the packed id of a view, and a position.
+/// and then to the leader.
 /// </summary>
+/// <param name="View">The view for which the member reports.</param>
+/// <param name="Last">The point of the last entry in the member's log.</param>
 /// <param name="Applied">The last point that the member knows to be committed.</param>
 /// <param name="IsBehind">Whether the member may lack committed entries.</param>
 /// <param name="ForgotBefore">
@@ -70,7 +79,9 @@ public sealed partial record EntriesGiven(
             foreach (var entry in Entries)
             {
                 if (entry.At.Position != last.Position + 1 || entry.At.Term < last.Term) return false;
-                if (entry.Caller is { Life: 0 } or { Number: 0 } || entry.Level > ProtocolLevel.Newest) return false;
+                // A client's request has an incarnation (Life) and a number, and both start at 1.
+                if (entry.Caller is { Life: 0 } or { Number: 0 }) return false;
+                if (entry.Level > ProtocolLevel.Newest) return false;
                 last = entry.At;
             }
 
@@ -144,8 +155,8 @@ public sealed partial record CommandGiven(ViewId View, ulong Number, StateComman
     public override Channel Channel => Channel.Reliable;
 
     /// <summary>
-    /// The message need not wait for the disk, because it claims nothing about this node's log. That holds for all
-    /// commands, so they stay in order.
+    /// The message need not wait for the disk, because it claims nothing about this node's log. No forwarded command
+    /// waits, so none can overtake another.
     /// </summary>
     internal override bool MayOvertake => true;
 

@@ -132,8 +132,6 @@ internal sealed class ReplicatedLog
         {
             if (entry.At.Position <= Last.Position)
             {
-
-                // A duplicate is skipped. Otherwise the entry conflicts with this log's entry at its position.
                 var isDuplicate = entry.At.Position <= Snapshot.At.Position || PointAt(entry.At.Position) == entry.At;
                 if (isDuplicate) continue;
                 Invariant.That(entry.At.Position > commitIndex, entry.At.Position, commitIndex);

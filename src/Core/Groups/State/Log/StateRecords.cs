@@ -11,9 +11,9 @@ public sealed partial record LogRecord(LogEntry Entry) : Record
 
     /// <summary>
     /// Whether outgoing messages may leave before this record is durable. They may only if the entry is a client's
-    /// change (a command with a session), because nothing acts on that before its commit. Other entries do have an
-    /// effect earlier: an operator's command counts as soon as it is in a log, and the first entry of a view marks the
-    /// log as complete.
+    /// change (a command with a session), because nothing acts on such a change before its commit. Other entries take
+    /// effect before their commit: an operator's command counts as soon as it is in a log, and the first entry of a
+    /// view marks the log as complete.
     /// </summary>
     internal override bool MayBeOvertaken => Entry.Command.Session is not null;
 }
@@ -45,8 +45,8 @@ public sealed partial record SnapshotPieceRecord(ulong Generation, ulong Index, 
 /// what was committed.
 /// </summary>
 /// <param name="ForgotBefore">
-/// The term in which the node joined with an empty disk, or zero. A log that reaches that term contains everything that
-/// the node has lost.
+/// The term (view number) in which the node joined with an empty disk, or zero. The node has forgotten its entries from
+/// before that term. A log that reaches that term contains all of them again.
 /// </param>
 [Wire(10, 35), Since(2), ReleasedAt(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]

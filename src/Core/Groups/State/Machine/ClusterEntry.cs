@@ -29,7 +29,10 @@ public readonly record struct ClusterEntry(string Key, string? Value, ulong Revi
     /// <summary>The key prefix of the data that the agents of a PostgreSQL database share.</summary>
     internal const string PostgreSqlPrefix = Prefix + "postgresql/";
 
-    /// <summary>The last key segments of the progress entries under <see cref="PostgreSqlPrefix"/>.</summary>
+    /// <summary>
+    /// The last key segments of the two entries under <see cref="PostgreSqlPrefix"/> that only record progress; see
+    /// <see cref="IsProgressKey"/>.
+    /// </summary>
     internal const string Archived = "archived", KeptFrom = "kept-from";
 
     /// <summary>Whether the key is that of one of the cluster's internal entries.</summary>
@@ -41,8 +44,10 @@ public readonly record struct ClusterEntry(string Key, string? Value, ulong Revi
     /// </summary>
     internal static bool IsProgressKey(string key)
     {
-        if (!IsMeant(key)) return false;
-        var lastSegment = key.AsSpan(key.LastIndexOf(StateLimits.Below) + 1);
+        var isInternalEntry = IsMeant(key);
+        if (!isInternalEntry) return false;
+        const char segmentSeparator = StateLimits.Below;
+        var lastSegment = key.AsSpan(key.LastIndexOf(segmentSeparator) + 1);
         if (key.StartsWith(DatabasePrefix, StringComparison.Ordinal))
             return lastSegment.StartsWith(DatabaseCopyPrefix, StringComparison.Ordinal);
         return key.StartsWith(PostgreSqlPrefix, StringComparison.Ordinal) && lastSegment is Archived or KeptFrom;

@@ -25,7 +25,8 @@ internal static class CommandValidator
             var action = command.Actions[i];
             var endsIncarnation = action.Kind is StateActionKind.NodeLeft or StateActionKind.NodeOver;
 
-            // Only the leader ends an incarnation, which it must name (Life). Every other action needs a caller.
+            // Only the leader itself ends an incarnation, and the action must name that incarnation (Life). Every other
+            // action must come from a caller.
             var isValid = endsIncarnation
                 ? !hasCaller && action.Life != 0
                 : hasCaller && IsValid(action, command, machine);
@@ -37,8 +38,9 @@ internal static class CommandValidator
 
     private static bool IsValid(StateAction action, StateCommand command, StateMachine machine)
     {
-        // The owner is the procedure that manages the key; null for an ordinary key. A call runs that procedure, and
-        // must be alone in its command. A call without an owner may enter the log, and fails when it is applied.
+        // Some keys are managed by a procedure of the state machine, their "owner"; an ordinary key has none. A "call"
+        // is an action that runs the key's owner, and must be alone in its command. A call to a key without an owner
+        // may enter the log, and fails when it is applied.
         var owner = machine.FindOwner(action.Key);
         if (action.IsCall) return command.Actions.Count == 1 && (owner is null || owner.IsValidCall(action));
 
@@ -47,7 +49,7 @@ internal static class CommandValidator
         var dependsOnExistingEntry = action.Kind is StateActionKind.Hold or StateActionKind.Add;
         if (dependsOnExistingEntry && !IsOnlyActionOnKey(action.Key, command)) return false;
 
-        // The data of an action other than a call can only be a time to live.
+        // If an action other than a call has data, that data must be a valid time to live.
         if (!action.Data.Bytes.IsEmpty && !action.Data.DecodesAs<TimeLeft>(timeLeft => timeLeft.IsSound)) return false;
 
         // A key with an owner accepts only calls.

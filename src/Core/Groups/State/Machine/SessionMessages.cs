@@ -2,6 +2,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
+// A session is a client's connection to a procedure of the replicated state, such as a barrier or a queue. A component
+// raises SessionRequest for the client, and the node submits it to the log as a SessionCall. The procedure executes the
+// committed call, and instructs the client's node with a SessionNotice.
+
 /// <summary>
 /// Raised by a component to open a client's session with a <see cref="StateProcedure"/>, such as that of barriers or
 /// queues, or to make a request in that session.

@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>The reason for a change to an entry.</summary>
+/// <summary>Why an entry of the replicated state has changed.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum StateChangeReason
 {

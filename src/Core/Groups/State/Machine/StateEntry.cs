@@ -3,7 +3,11 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>One entry of the replicated state.</summary>
+/// <summary>One entry of the replicated state, which is the cluster's key-value store.</summary>
+/// <remarks>
+/// An entry is either permanent or "held". A held entry belongs to one client's request, and is removed when that
+/// request ends. Other requests may queue to hold it next, which is how an election works.
+/// </remarks>
 /// <param name="Created">
 /// The revision that created the entry. For a held entry, this is the holder's fencing token.
 /// </param>
@@ -14,8 +18,8 @@ namespace Ocf.Groups;
 /// </param>
 /// <param name="Waiting">The requests that wait to hold the entry, in order.</param>
 /// <param name="Data">
-/// Binary data that the owning <see cref="StateProcedure"/> stores beside the text. For an entry without an owner, it
-/// is the time to live, if there is one.
+/// Binary data beside the text. If a <see cref="StateProcedure"/> (logic that runs inside the state machine) manages
+/// the entry, the data is that procedure's own. Otherwise it is the entry's time to live, if it has one.
 /// </param>
 [Wire]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -68,13 +72,13 @@ public static class StateLimits
     /// <summary>The most bytes that the local entries of one node may take together.</summary>
     public const int LocalTotal = 40_000;
 
-    /// <summary>The most bytes that a procedure is given in a call, or keeps in one entry beside its text.</summary>
+    /// <summary>The most bytes that a <see cref="StateProcedure"/> gets in a call, or stores in one entry.</summary>
     public const int Data = 1024;
 
     /// <summary>
-    /// The hard limit on the size of the state, in bytes. It adds to <see cref="Total"/> the reserves of
-    /// <see cref="StateSpaceTracker"/>, and room for votes and barriers. Those are limited by count instead, because
-    /// they must be able to finish even when the state is full.
+    /// The hard limit on the size of the state, in bytes. It covers <see cref="Total"/>, the space that
+    /// <see cref="StateSpaceTracker"/> reserves for the cluster's own entries, and room for votes and barriers. Votes
+    /// and barriers are limited by count and not by size, because they must be able to finish when the state is full.
     /// </summary>
     internal const int HardLimit = 56 << 20;
 
@@ -87,7 +91,7 @@ public static class StateLimits
     /// <summary>The most bytes that all entries may take together, not counting the reserves of the cluster.</summary>
     public const int Total = 16 << 20;
 
-    /// <summary>The name under which the status gives the use of <see cref="Total"/>.</summary>
+    /// <summary>The name of the status field that shows how much of <see cref="Total"/> is in use.</summary>
     public const string PercentUsed = "percent used";
 
     /// <summary>The usage, in percent, from which the status warns.</summary>

@@ -8,14 +8,16 @@ namespace Ocf.Groups;
 /// deduplicating retries, and the audit trail.
 /// </summary>
 /// <remarks>
-/// This folder holds the deterministic state machine to which the log is applied. <c>CommandValidator</c> validates a
-/// <c>StateCommand</c>, <c>CommandEvaluator</c> decides whether it can be carried out, and <c>StateMachine</c> applies
-/// it to the <c>StateEntries</c>. <c>ClientSessions</c> deduplicates retries, and <c>StateSnapshot</c> copies the whole
-/// state. Higher components add their own rules as a <c>StateProcedure</c>.
+/// <see cref="Apply"/> handles one log entry: it answers a retry from the stored results, asks
+/// <c>CommandEvaluator</c> whether a new command can be carried out, applies its actions, and stores the result.
 /// <para>
-/// An entry is either permanent, or held by a client's request (a <c>ProgramCall</c>, whose <c>Life</c> is the
-/// incarnation of the client's node) and removed when that request ends. Other requests may queue for an exclusive
-/// entry. A command that may be retried carries either a client session or an idempotency key (<c>Once</c>).
+/// A state entry is a key with its value. It is either permanent, or held by a client's request and removed when that
+/// request ends. Other requests may queue for an exclusive entry. A request is identified by a <c>ProgramCall</c>,
+/// whose <c>Life</c> is the incarnation of the client's node.
+/// </para>
+/// <para>
+/// A command that may be retried carries either a client session or an idempotency key (<c>Once</c>). A
+/// <c>StateProcedure</c> is like a stored procedure: a higher component's own rules for the keys that it owns.
 /// </para>
 /// </remarks>
 internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
@@ -193,6 +195,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         {
             // The leader's own entries have no caller.
             var callerOrDefault = entry.Caller ?? default;
+            // A command either calls one StateProcedure, or consists of plain actions on entries.
             if (command.Actions is [{ IsCall: true } call])
             {
                 result = editor.Call(call, callerOrDefault);
@@ -207,8 +210,9 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         if (result.Outcome == StateOutcome.Done && command.Actions is [.., { Kind: StateActionKind.Add } addition])
             result = result with { Sum = StateValue.ParseInteger(Find(addition.Key)?.Value ?? "") };
 
-        // An entry without a caller is the leader's own, and only releases what the clients of lost nodes have held.
-        if (entry.Caller is null && _changes.Count > 0) editor.EndLostSessions();
+        // A log entry without a caller is the leader's own, which releases what the clients of lost nodes have held.
+        var hasReleasedLostHolds = entry.Caller is null && _changes.Count > 0;
+        if (hasReleasedLostHolds) editor.EndLostSessions();
         if (_changes.Count > 0) editor.NotifyProcedures(_procedures, entry);
         StoreResultForRetries(command, result);
         Invariant.That(Bytes >= 0 && Bytes <= StateLimits.HardLimit, Bytes);
@@ -236,7 +240,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
 
         if (entries.Count > 0) chunks.Add(new StatePiece([.. entries], Results: []));
 
-        // Allow each result twice the overhead of an entry.
+        // Estimate a result's size as twice the fixed overhead of an entry. StatePiece.Length is a chunk's size in bytes.
         const int resultsPerChunk = StatePiece.Length / StateLimits.Overhead / 2;
         foreach (var results in _resultsInOrder.Chunk(resultsPerChunk))
             chunks.Add(new StatePiece(Entries: [], results));
@@ -250,9 +254,9 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         // Leave out the unused slots of the array, whose incarnation is zero.
         ProgramCall[] callers = [.. _lastRequests.Where(each => each.Life > 0)];
 
-        // The next snapshot is due when the log has grown in proportion to this size. The size includes sessions and
-        // results. Otherwise, with few entries and many results, a few small commands would trigger a snapshot that
-        // rewrites all the results. Only the results beyond the small limit of protocol level 2 count.
+        // The size decides when the next snapshot is taken: once the log has grown in proportion to it. So it includes
+        // sessions and results. Otherwise, in a state with few entries and many results, a few small commands would
+        // trigger a snapshot that rewrites all the results. The first MaxResultsAtLevel2 results are not counted.
         var countedResults = Math.Max(0, _resultsByKey.Count - MaxResultsAtLevel2);
         var size = Bytes + AuditTrail.Bytes + StateLimits.Overhead * (SessionCount + countedResults);
         return new StateSnapshot(new SnapshotHead(LastApplied, Digest, chunks.Count, size, callers, Cluster), chunks);
@@ -300,6 +304,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         {
             case StateActionKind.Set:
                 Invariant.That(existing?.Holder is null, existing?.Holder, LastApplied);
+                var timeToLive = Level < FeatureLevel.TimesToLive ? default : action.Data;
                 Put(new StateEntry(
                     action.Key,
                     action.Value,
@@ -308,11 +313,12 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
                     Holder: null,
                     IsExclusive: false,
                     Waiting: [],
-                    Level < FeatureLevel.TimesToLive ? default : action.Data,
+                    timeToLive,
                     action.Type));
                 break;
             case StateActionKind.Age:
-                // The entry must have a time to live (Data), and be unchanged since the revision that the action names.
+                // Age records the remaining time to live, which is in Data. It applies only if the entry has a time to
+                // live, and was not written since the revision in action.Number.
                 if (existing is { Data.Bytes.IsEmpty: false } && existing.Changed == action.Number)
                     UpdateTimeToLive(existing, action.Data);
                 break;
@@ -326,7 +332,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
                 if (existing is not null) RemoveOrHandOver(existing, StateChangeReason.Removed);
                 break;
             case StateActionKind.Renew when existing?.Value != action.Value:
-                // A new value invalidates everything below the key. With the same value, Renew does nothing.
+                // Renew is a Set that first removes all entries below the key. With the same value, it does nothing.
                 foreach (var child in FindEntries(action.Key + StateLimits.Below, isPrefix: true).ToArray())
                     RemoveOrHandOver(child, StateChangeReason.Removed);
                 ApplyAction(action with { Kind = StateActionKind.Set }, caller);
@@ -346,7 +352,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
                 Put(existing with { Waiting = [.. existing.Waiting, new StateWaiter(caller, action.Value)] });
                 break;
             case StateActionKind.Release:
-                // The action names the earlier request of the same node that has asked for the hold.
+                // action.Number identifies the earlier request, of the same node, that has asked for the hold.
                 var releasedCall = caller with { Number = action.Number };
                 Release(existing, releasedCall.Equals, StateChangeReason.Released);
                 break;
@@ -366,7 +372,10 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         else StoreEntry(entry with { Data = timeLeft });
     }
 
-    /// <summary>Applies <c>NodeLeft</c> or <c>NodeOver</c>, which end the holds of a node's clients.</summary>
+    /// <summary>
+    /// Ends the holds of a node's clients. <c>NodeLeft</c> means that the node has left the view, and <c>NodeOver</c>
+    /// that its incarnation has certainly ended.
+    /// </summary>
     private void ReleaseHoldsOfNode(StateAction action)
     {
         var isIncarnationOver = action.Kind == StateActionKind.NodeOver;

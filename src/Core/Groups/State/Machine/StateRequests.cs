@@ -4,8 +4,11 @@ namespace Ocf.Groups;
 
 /// <summary>A client writes to the replicated state, or to the keys under <c>local/</c> of this node.</summary>
 /// <param name="Conditions">Preconditions. If one fails, nothing is written.</param>
-/// <param name="Once">An idempotency key, or empty; see <see cref="StateCommand"/>.</param>
+/// <param name="Once">An idempotency key, which makes a repeated request take effect only once; empty for none.</param>
 /// <param name="Patience">The timeout within which the request is answered, at most an hour.</param>
+/// <param name="Session">
+/// An alternative to <paramref name="Once"/>: identifies the change by its number in a client session.
+/// </param>
 [Wire(10, 16), Since(2), ReleasedAt(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ChangeState(
@@ -44,7 +47,10 @@ public sealed partial record ChangeState(
 /// One write of a <see cref="ChangeState"/>. It sets an entry to a text, bytes or an integer, or removes the entry if
 /// all three are null.
 /// </summary>
-/// <param name="IsAdded">The integer is added to that of the entry, or to zero if there is no entry.</param>
+/// <param name="IsAdded">
+/// If true, the write is an increment: <paramref name="Integer"/> is added to the entry's value. A missing entry counts
+/// as zero.
+/// </param>
 [Wire]
 public readonly partial record struct StateWrite(
     [Max(StateLimits.Key)] string Key,
@@ -69,8 +75,8 @@ public sealed partial record StateChanged(StateResult Result) : ClientAnswer
 
 /// <summary>A client reads the replicated state.</summary>
 /// <param name="IsPrefix">
-/// Reads all entries whose keys begin with the key. The cluster's internal entries are included only if the key has
-/// their prefix.
+/// Reads all entries whose keys begin with <paramref name="Key"/>. The cluster's internal entries are included only if
+/// <paramref name="Key"/> begins with <c>cluster/</c>.
 /// </param>
 /// <param name="IsNewest">
 /// The answer includes everything written before the request. Otherwise the node answers from its own state, which may

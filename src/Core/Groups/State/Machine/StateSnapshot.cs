@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>The whole state as it was at one point of the log, in pieces that fit a message.</summary>
+/// <summary>The whole replicated state as it was at one point of the log, in chunks that each fit a message.</summary>
 internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece> Chunks)
 {
     public static StateSnapshot Empty { get; } = new(
@@ -15,6 +15,7 @@ internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece
     /// </summary>
     public bool IsValid()
     {
+        // Each entry has a unique key. Created and Changed are log positions, and cannot lie after the snapshot.
         var keys = new SortedSet<string>(StringComparer.Ordinal);
         var digest = 0UL;
         foreach (var entry in Chunks.SelectMany(chunk => chunk.Entries))
@@ -26,13 +27,15 @@ internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece
             digest ^= StateDigest.Compute(entry);
         }
 
-        // The idempotency keys of the results must be unique too.
+        // The results of commands are stored under idempotency keys (Once), which must be unique too.
         keys.Clear();
         foreach (var keyedResult in Chunks.SelectMany(chunk => chunk.Results))
         {
             var isUnique = keys.Add(keyedResult.Once);
             if (!isUnique) return false;
         }
+
+        // The results that client sessions have stored count toward the digest, and cannot lie after the snapshot.
         SessionPiece[] sessions = [.. Chunks.Select(chunk => chunk.Sessions).OfType<SessionPiece>()];
         foreach (var result in sessions.SelectMany(chunk => chunk.Results))
         {
@@ -41,6 +44,7 @@ internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece
         }
 
         // The audit records must be readable, have increasing numbers, and be no newer than the snapshot.
+        // The predicate accepts every value, so this only tests that the bytes decode.
         if (!Chunks.All(chunk => chunk.Audit.DecodesAs<AuditPiece>(_ => true))) return false;
         var auditTrail = new AuditTrail();
         foreach (var record in Chunks.SelectMany(chunk => chunk.Audit.Unpack<AuditPiece>().Records))
@@ -51,7 +55,8 @@ internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece
             auditTrail.Add(record);
         }
 
-        // The digest also covers the horizon: the revision of the last change by the most recently expired session.
+        // The digest also covers the horizon. When a client session expires, the horizon becomes the revision of that
+        // session's last change.
         var horizon = sessions is [.., var last] ? last.Horizon : 0;
         return (digest ^ auditTrail.Digest ^ horizon) == Head.Digest;
     }

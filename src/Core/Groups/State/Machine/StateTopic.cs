@@ -20,7 +20,7 @@ public static class StateTopic
     public static string KeyOf(string topic, ulong number) =>
         string.Create(CultureInfo.InvariantCulture, $"{topic}{Separator}{number:D12}");
 
-    /// <summary>The number of the event of that key; zero if the key is not that of an event.</summary>
+    /// <summary>Returns the event number at the end of a key; zero if the key does not end in a number.</summary>
     public static ulong NumberOf(string key) =>
         ulong.TryParse(
             key.AsSpan(key.LastIndexOf(Separator) + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var number)

@@ -28,6 +28,7 @@ internal readonly struct StateUsage(StateMachine machine, int level)
         get
         {
             if (PercentUsed < StateLimits.WarningPercent) yield break;
+            // Older protocol levels have no reserves, so a full state refuses the cluster's own entries too.
             var refusedKinds = level < FeatureLevel.StateReserves
                 ? "data of clients, and until all nodes are upgraded also configurations, attributes and elections"
                 : "data of clients";
@@ -35,8 +36,12 @@ internal readonly struct StateUsage(StateMachine machine, int level)
         }
     }
 
+    /// <summary>
+    /// The bytes that count against the limit. These exclude the reserves, which are space set aside for the cluster's
+    /// own entries, such as configurations, so that clients cannot crowd them out.
+    /// </summary>
     private int SharedBytes => machine.Space.GetSharedBytes(level);
 
-    // Rounded, or a state that refuses every new entry would show 99.
+    // Rounded to the nearest percent, because otherwise a state that refuses every new entry would show 99.
     private long PercentUsed => (100L * SharedBytes + StateLimits.Total / 2) / StateLimits.Total;
 }

@@ -5,15 +5,14 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Describes a cluster as a CIB, Pacemaker's document of configuration and status, for tools (paper 4.4.5). It starts
-/// from the <see cref="SchedulerModel"/>, and adds what that model omits: fencing, quorum, and operations. The model
-/// omits them because a running cluster decides them in the resource manager and on the nodes, not in the scheduler.
-/// Given this CIB, the scheduler decides them by Pacemaker's rules, whereas a <see cref="Forecast"/> uses Ocf's.
+/// Exports an Ocf cluster as a CIB, Pacemaker's document of configuration and status, for tools that expect one (paper
+/// 4.4.5). The result is a <see cref="SchedulerInput"/>, which is a CIB in memory.
 /// </summary>
 /// <remarks>
-/// This folder exports a running cluster as a CIB. <c>ClusterDescription</c> builds it, <c>SettingsExporter</c> writes
-/// the options, and <c>StatusExporter</c> writes the status section. <c>SituationAttributes</c> adds what a CIB cannot
-/// otherwise express.
+/// The export starts from the <see cref="SchedulerModel"/>, the partial CIB from which Ocf plans placement. That model
+/// omits fencing, quorum and operations, because in a running cluster the resource manager and the nodes decide them.
+/// This class adds them. A scheduler that is given the exported CIB decides them by Pacemaker's rules, so its result
+/// can differ from a <see cref="Forecast"/>, which uses Ocf's rules.
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class ClusterDescription
@@ -29,12 +28,14 @@ public static class ClusterDescription
     public static SchedulerInput Settled(ClusterConfiguration configuration, long date)
     {
         var idle = CreateIdleSituation(configuration, configuration.AllNodes) with { Date = date };
+        // Plan repeatedly until nothing is left to do. The callback ignores the individual plans.
         var finalSituation = PlanSimulator.RunRounds(idle, (_, _) => { }).Last();
         return Of(finalSituation);
     }
 
     /// <summary>
-    /// Returns a situation in which the given members run nothing yet, and no operator has given a command.
+    /// Returns a situation, which is the planner's input, in which the given members have quorum and run nothing yet.
+    /// All other nodes are absent, and no operator has given a command.
     /// </summary>
     internal static Situation CreateIdleSituation(ClusterConfiguration configuration, NodeSet members)
     {
@@ -70,6 +71,7 @@ public static class ClusterDescription
             Options =
             [
                 .. input.Options, SchedulerModel.CreateAttributeBlock(("stonith-watchdog-timeout", "1s")),
+                // These attributes hold the parts of the situation that a CIB cannot otherwise express.
                 SituationAttributes.Write(situation),
             ],
             HadQuorum = true,
@@ -88,13 +90,14 @@ public static class ClusterDescription
                 SchedulerModel.CreateAttributeBlock(
                     ("stonith-enabled", configuration.Properties.FencingEnabled ? "true" : "false"),
                     ("stonith-action", "off"),
+                    // Pacemaker calls the policy "fence" "suicide".
                     ("no-quorum-policy",
                         ToKeyword(configuration.Properties.NoQuorumPolicy).Replace("fence", "suicide"))),
                 .. input.Options,
             ],
             Resources = [.. input.Resources.Select(definition => AddOmittedSettings(definition, configuration))],
-            // The two lists have the same order. Use each ticket as configured, but with the model's id of its
-            // resource.
+            // Both lists have the same ticket constraints in the same order. Export each one as it was configured, but
+            // name its resource by the id that the scheduler's model uses.
             TicketConstraints =
             [
                 .. input.TicketConstraints.Zip(
@@ -138,6 +141,7 @@ public static class ClusterDescription
 
         OperationDefinition CreateOperation(string name)
         {
+            // Special lists the actions that have an on-fail setting of their own. For any other action this is null.
             var onFail = resource.OnFail.Special.Where(each => each.Action == name)
                 .Select(each => ToKeyword(each.Response))
                 .FirstOrDefault();

@@ -6,12 +6,16 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Encodes a <see cref="Situation"/> as properties of a <see cref="ClusterDescription"/>, so that a client can make the
-/// same <see cref="Forecast"/> as the coordinator. The properties are needed because the standard parts of a CIB cannot
-/// distinguish an operator's ban from a failure, or a disabled group from one that is prevented from running. Actions
-/// in progress are written as if they had finished.
+/// Encodes a <see cref="Situation"/>, which is the planner's input, as properties of a
+/// <see cref="ClusterDescription"/>. A client decodes them to make the same <see cref="Forecast"/> as the coordinator.
+/// The standard parts of a CIB (Pacemaker's XML document) are not enough for that: they cannot distinguish an
+/// operator's ban from a failure, or a disabled group from one that is prevented from running. Actions in progress are
+/// written as if they had finished.
 /// </summary>
-/// <remarks>Each value is a list of numbers. A later release may append to it.</remarks>
+/// <remarks>
+/// Each value is a list of numbers separated by spaces, to which a later release may append. A set of nodes is written
+/// as a bit mask, a flag as 0 or 1, and a single node as its index.
+/// </remarks>
 internal static class SituationAttributes
 {
     // The names of the properties that hold the cluster-wide fields, and the detached nodes.
@@ -22,8 +26,8 @@ internal static class SituationAttributes
     public const long None = long.MinValue;
 
     /// <summary>
-    /// The cluster-wide fields, in the order in which they are written. Each has a function that encodes the field as a
-    /// number, and one that puts the decoded number into a situation.
+    /// The cluster-wide fields, in the order in which they are written. <c>Get</c> encodes the field as a number.
+    /// <c>With</c> decodes that number, and returns a copy of the situation with the field set.
     /// </summary>
     public static readonly (Func<Situation, long> Get, Func<Situation, long, Situation> With)[] Fields =
     [
@@ -61,12 +65,20 @@ internal static class SituationAttributes
         var values = new List<(string, string)>();
         AddProperty(ClusterProperty, [.. Fields.Select(each => each.Get(situation))]);
         foreach (var (i, group) in configuration.Groups.Index())
+        {
+            var placementLock = situation.LockOn(group);
             AddProperty(
-                GetPropertyName(group), Encode(situation.IsWanted[i]), Encode(situation.IsManaged[i]),
-                Encode(situation.Preferred[i]), Encode(situation.Banned[i]),
-                Encode(situation.LastTargets[i]), Encode(situation.LockOn(group) is not null),
-                Encode(situation.LockOn(group)?.Node),
+                GetPropertyName(group),
+                Encode(situation.IsWanted[i]),
+                Encode(situation.IsManaged[i]),
+                Encode(situation.Preferred[i]),
+                Encode(situation.Banned[i]),
+                Encode(situation.LastTargets[i]),
+                Encode(placementLock is not null),
+                Encode(placementLock?.Node),
                 situation.GetEnabledMemberCount(group));
+        }
+
         foreach (var node in situation.Members)
         {
             // Facts are the node's attributes.

@@ -40,6 +40,7 @@ internal static class StatusExporter
             var agent = SchedulerModel.SplitAgentName(resource.Agent);
             if (status.FailCount > 0)
                 attributes.Add(($"fail-count-{resource.Id}", SchedulerModel.FormatNumber(status.FailCount)));
+            // A resource without a recurring monitor has the interval zero.
             if (resource.Monitor > TimeSpan.Zero) history = WithMonitor(history, resource, status.State);
             records.Add(
                 new ResourceRecord(resource.Id, agent.Class, agent.Provider, agent.Type, Container: null, history));
@@ -75,13 +76,14 @@ internal static class StatusExporter
             CopyState.BrokenRole => [Start, Promote, FailedMonitor with { OnFail = "demote" }],
             CopyState.Blocked => [Start, FailedMonitor with { OnFail = "block" }],
             CopyState.StopFailed => [Start, CreateFinishedOperation("stop", call: 3, GenericError)],
-            // In the remaining states, the resource has migrated from this node to copy.Peer, or is doing so.
+            // Leftover or Departed: the resource has migrated from this node to copy.Peer, or is doing so.
             _ => [Start,
                 CreateFinishedOperation("migrate_to", call: 3) with { MigrateTarget = cluster.NameOf(copy.Peer) }],
         };
 
-        // A leftover is what remains to be stopped on the source of a migration. A CIB expresses that by recording the
-        // finished migration on its target, which is this node.
+        // After a migration, the source node has a "leftover" that still needs a stop. A CIB expresses a leftover by
+        // recording the finished migration on the target. So list a migration for each leftover whose target is this
+        // node.
         IEnumerable<OperationRecord> ListIncomingMigrations() =>
             from other in cluster.AllNodes.Select(each => each)
             where input[resource, other] is { State: CopyState.Leftover } leftover && leftover.Peer == node
@@ -99,6 +101,7 @@ internal static class StatusExporter
         var interval = ClusterDescription.GetMonitorIntervalMs(resource, isPromoted);
         var code = isPromoted ? RunningPromoted : Success;
         var monitor = last with { Task = "monitor", IntervalMs = interval };
+        // The only recurring operation that BuildHistory produces is FailedMonitor.
         var endsWithFailedMonitor = last.IntervalMs > 0;
         if (endsWithFailedMonitor) return [.. history[..^1], monitor];
         if (!state.IsRunning()) return history;

@@ -5,14 +5,20 @@ namespace Ocf.Resources.Scheduling;
 
 /// <summary>Derives from the nodes' operation records which resource is active where, and what has failed.</summary>
 /// <remarks>
-/// A CIB holds one record for each resource and node, with the latest results of its operations there. A record whose
-/// resource is not configured gets an "orphan" instance. The instances of an "anonymous" clone are interchangeable, so
-/// each record is matched with one of them. Roles are compared by their order: those above <c>Stopped</c> are active.
+/// A CIB holds one record for each resource and node, with the latest results of the resource's operations there. For
+/// each record, this class does three things:
+/// <list type="number">
+/// <item>It finds the instance that the record is about. A resource that is not configured gets a new "orphan"
+/// instance. The instances of an "anonymous" clone are interchangeable, so one of them is chosen.</item>
+/// <item>It replays the operations with an <see cref="OperationReplay"/>, which yields the role and the failures. Roles
+/// are ordered, and those above <c>Stopped</c> are active.</item>
+/// <item>It marks the instance as running on the node, and applies the response to any failure.</item>
+/// </list>
+/// A <c>Quirk</c> is a behaviour of Pacemaker that an Ocf cluster does not share.
 /// <para>
 /// This folder derives the state of a cluster from a CIB. <c>NodeReader</c> reads the nodes, and
-/// <see cref="ImpliedResourceExpander"/> adds what the configuration implies. <c>HistoryReader</c> runs an
-/// <see cref="OperationReplay"/> for each resource on each node. <see cref="MigrationReader"/>,
-/// <c>MultipleActiveHandler</c> and <c>ParameterChangeDetector</c> handle the special cases.
+/// <see cref="ImpliedResourceExpander"/> adds what the configuration implies. <see cref="MigrationReader"/>,
+/// <c>MultipleActiveHandler</c> and <c>ParameterChangeDetector</c> handle the special cases of the records.
 /// </para>
 /// </remarks>
 internal sealed class HistoryReader(ClusterState state, InstanceBuilder instanceBuilder)
@@ -39,8 +45,8 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder instance
         new MigrationReader(state).Read(_outgoingMigrations);
         _outgoingMigrations.Clear();
 
-        // Remote nodes come second, because their state follows from their connections, which members have recorded.
-        // Sorting by kind puts the guest nodes last.
+        // A remote node's state follows from its connection, which is a resource that runs on a member. So remote nodes
+        // are read after the members. Sorting by kind puts the guest nodes, which run inside a resource, last.
         if (orderedNodes.Exists(node => node.IsRemote))
             foreach (var node in orderedNodes.Where(node => node.IsRemote).OrderBy(node => node.Kind))
             {
@@ -146,19 +152,11 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder instance
         if (instance is null) return;
         var isActive = replay.Role > Role.Stopped;
         if (replay.HasKnownState || isActive) instance.Records[node.Index] = record;
-        instance.HasFailedToPromote |= replay.HasFailedToPromote;
-        if (replay.IsFailureIgnored) instance.IsFailureIgnored = true;
-        if (replay.IsUnusableEverywhere)
-            foreach (var each in GetInstancesSharingFailures(instance))
-                Array.Fill(each.Scores, Score.MinusInfinity);
-        if (replay.IsUnusableOnNode) Ban(instance, node);
-        // A resource in a bundle has no other node than its container.
-        if (replay.IsUnusableOnNode && instance.BundleNode == node) instance.NextRole = Role.Stopped;
-        if (replay.HasFailedToStop) instance.Scores[node.Index] = Score.MinusInfinity;
+        ApplyBansAndFailureFlags(instance, node, replay);
         if (replay.OutgoingMigration is { } departure) _outgoingMigrations.Add((instance, node, departure));
         if (!isActive)
         {
-            // Responses are ordered by severity. One that is no more than a restart is moot for a stopped resource.
+            // Responses are ordered by severity. A stopped resource needs none that is a restart or milder.
             if (replay.Response > FailureResponse.Restart) ApplyFailureResponse(instance, node, replay.Response);
             return;
         }
@@ -168,11 +166,12 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder instance
             && !RemoteNodes.MayStillRunOn(state, node, instance))
             return;
 
-        // If the instance was so far found only on a node that will be fenced, a failure there says nothing about the
-        // instance on this clean node.
+        // So far the instance may have been found only on a lost node that will be fenced. A failure there does not
+        // count against the copy on this clean node.
         if (instance.RunningOn is [{ IsUnclean: true } lost] && state.CanFence(lost) && !node.IsUnclean)
             instance.IsFailed = false;
         instance.MarkRunningOn(node, replay.Role);
+        // The record is obsolete if the resource now has another agent.
         instance.MustRestart |= state.ObsoleteRecords.Contains((record.Id, node));
         instance.IsStarting = replay.IsStarting;
         // Ignore the last failures recorded by a remote node that has lost its connection, unless they demand a stop.
@@ -202,6 +201,20 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder instance
         if (replay.Role <= Role.Stopped) return false;
         node.MarkForFencing(record.Id + " is thought to be active there");
         return true;
+    }
+
+    /// <summary>Notes the replayed failures on the instance, and bans it from the nodes where it cannot run.</summary>
+    private static void ApplyBansAndFailureFlags(Instance instance, Node node, OperationReplay replay)
+    {
+        instance.HasFailedToPromote |= replay.HasFailedToPromote;
+        if (replay.IsFailureIgnored) instance.IsFailureIgnored = true;
+        if (replay.IsUnusableEverywhere)
+            foreach (var each in GetInstancesSharingFailures(instance))
+                Array.Fill(each.Scores, Score.MinusInfinity);
+        if (replay.IsUnusableOnNode) Ban(instance, node);
+        // A resource in a bundle can run only in its container. If it is banned there, it must stop.
+        if (replay.IsUnusableOnNode && instance.BundleNode == node) instance.NextRole = Role.Stopped;
+        if (replay.HasFailedToStop) instance.Scores[node.Index] = Score.MinusInfinity;
     }
 
     private static void Ban(Instance instance, Node node)
@@ -295,6 +308,7 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder instance
         }
 
         Invariant.That(resource.Primitives.Length > 0);
+        // Clone holds the settings of a resource that is itself a clone. EnclosingClone is the clone around a resource.
         var clone = resource.Clone is null ? resource.EnclosingClone : resource;
         if (clone is not null) return MatchCloneInstance(clone, baseId, node, record);
         return (resource, new OperationReplay(state, resource, node, record));

@@ -3,14 +3,13 @@ using Ocf.Kernel;
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// Derives the state of live migrations, each of which is recorded on two nodes. If the second half is missing or has
-/// failed, the resource may be active on either node.
+/// Derives the state of live migrations from the operation history in Pacemaker's CIB. A migration has two halves: the
+/// departure (<c>migrate_to</c> on the source) and then the arrival (<c>migrate_from</c> on the target). If the arrival
+/// is missing or has failed, the resource may be active on either node.
 /// </summary>
 internal sealed class MigrationReader(ClusterState state)
 {
-    /// <summary>
-    /// Matches each departure (the source's <c>migrate_to</c>) with its arrival (the target's <c>migrate_from</c>).
-    /// </summary>
+    /// <summary>Applies each departure whose target is a known node other than its source.</summary>
     public void Read(List<(Instance Instance, Node Source, OperationRecord Departure)> departures)
     {
         foreach (var (instance, source, departure) in departures)
@@ -53,8 +52,8 @@ internal sealed class MigrationReader(ClusterState state)
         {
             // The arrival has failed on the target.
             instance.IsFailed |= instance.IsActive;
-            // Among nodes with equal scores, recovery prefers the first in RunningOn. Reversing the list makes that
-            // the node whose record was read last.
+            // Among nodes with equal scores, recovery prefers the first in RunningOn. That list is in the order in
+            // which the nodes' histories were read, so reversing it prefers the node that was read last.
             Array.Reverse(instance.RunningOn);
             return;
         }
@@ -73,7 +72,8 @@ internal sealed class MigrationReader(ClusterState state)
         instance.RunningOn = [target, .. instance.RunningOn];
         if (instance.Role < Role.Started) instance.Role = Role.Started;
 
-        // If the source no longer runs the resource, only the assumption above says that it is active.
+        // If the source still runs the resource, the migration is half done. Otherwise the resource is active only by
+        // the assumption above.
         if (instance.RunningOn.Contains(source)) instance.PartialMigration = (source, target);
         else instance.IsOnlyInferred = true;
     }

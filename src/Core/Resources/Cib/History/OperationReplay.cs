@@ -52,8 +52,11 @@ internal sealed class OperationReplay
         _node = node;
         var operations = SortByCall(record);
         for (var index = 0; index < operations.Count; index++)
-            if (operations[index].Task != "monitor" || !IsSuperseded(operations[index], operations))
-                Apply(operations[index]);
+        {
+            var operation = operations[index];
+            var isSupersededMonitor = operation.Task == "monitor" && IsSuperseded(operation, operations);
+            if (!isSupersededMonitor) Apply(operation);
+        }
     }
 
     public Role Role { get; private set; } = Role.Stopped;
@@ -216,6 +219,10 @@ internal sealed class OperationReplay
         OutgoingMigration = null;
     }
 
+    /// <summary>
+    /// Records what a failed operation means: the response that it demands, where the resource can no longer run, and
+    /// the role in which it has presumably left the resource.
+    /// </summary>
     private void ApplyFailure(OperationRecord operation)
     {
         Invariant.That(HasFailed(operation));
@@ -256,6 +263,8 @@ internal sealed class OperationReplay
             _ when code is RunningPromoted or FailedPromoted => Role.Promoted,
             _ => Role < _instance.ActiveRole ? _instance.ActiveRole : Role,
         };
+
+        // A failed stop is either treated as a success, or keeps the resource from returning to this node.
         if (operation.Task != "stop") return;
         var isTreatedAsStopped = Role == Role.Stopped;
         if (isTreatedAsStopped) IsFailureIgnored = true;

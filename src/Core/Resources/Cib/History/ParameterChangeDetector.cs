@@ -54,6 +54,7 @@ internal sealed class ParameterChangeDetector(ClusterState state)
         Invariant.That(baseline.Digest is not null);
         var parameters = EvaluateParameters(instance, node, baseline);
         if (MatchesDigest(parameters, baseline.Digest) || MatchesSecureDigest(parameters, baseline)) return Change.None;
+        // Parameters that are set on the operation itself rule out a reload.
         var hasOwnParameters = Operations.Find(instance, baseline.Task, intervalMs: 0) is { Parameters.Count: > 0 };
         if (hasOwnParameters || baseline.RestartDigest is null) return Change.Restart;
 
@@ -71,6 +72,7 @@ internal sealed class ParameterChangeDetector(ClusterState state)
         if (state.Input.Digest is null || operation.Digest is null) return false;
         if (instance.IsOrphan || instance.Definition.IsImplied) return false;
         var parameters = EvaluateParameters(instance, node, operation);
+        // If secrets are masked, the full checksum cannot match, so a match of the other parameters is enough.
         if (MatchesSecureDigest(parameters, operation)) return false;
         if (operation.IntervalMs == 0) return !MatchesDigest(parameters, operation.Digest);
 

@@ -10,7 +10,7 @@ namespace Ocf.Resources;
 /// <remarks>
 /// A device's "scope" is what it cuts, such as power or storage. <c>ScopeSource</c> says where that knowledge comes
 /// from: <c>Configured</c> is the cluster file or the agent's name, and <c>MetaData</c> means that this class has
-/// changed the scope to storage. A heuristic is a device that only runs a test, and fences nothing.
+/// changed the scope to storage. Here a "heuristic" is a fence device that only runs a test, and fences nothing.
 /// </remarks>
 internal static class AgentScopes
 {
@@ -21,9 +21,9 @@ internal static class AgentScopes
 
     /// <summary>Returns how long a node waits before it asks again for meta-data that it could not read.</summary>
     /// <remarks>
-    /// The first retries are quick, because the meta-data may turn out to ask for unfencing. In that case the node has
-    /// not unfenced itself, and has no storage until it restarts. Its clients have no lease either, so the node must
-    /// find this out within the lease time for which a peer waits (scenario
+    /// The first retries are quick, because the meta-data may turn out to ask for unfencing. The node has then skipped
+    /// its unfencing, and has no storage until it restarts. Its clients have no lease either, while a peer that fences
+    /// the node waits only for the lease time. So the node must read the meta-data within that time (scenario
     /// <c>a-node-unfences-itself-once-its-agent-gives-meta-data</c>). Later retries are slower, because some agents
     /// never answer.
     /// </remarks>
@@ -105,12 +105,14 @@ internal static class AgentScopes
     public static string? ExplainInsufficientLevel(ClusterConfiguration cluster, FencingLevel level)
     {
         if (!level.Devices.Any(device => device.IsHeuristic || device.ScopeSource == ScopeOrigin.MetaData)) return null;
+        // A resource can do harm on a lost node if it may not run on all nodes at once, or if it is promotable. It is
+        // unprotected if none of the level's fencing devices (all but the heuristics) cuts it off.
         var switches = level.Switches;
-        // A resource is at risk if it may not run on all nodes at once or is promotable, and if no device of the level
-        // cuts it off.
         var unprotectedResource = cluster.Resources.FirstOrDefault(resource =>
-            (resource.MaxActive < cluster.AllNodes.Count || resource.IsPromotable)
-                && !switches.Any(device => device.Covers(resource)));
+        {
+            var canDoHarm = resource.MaxActive < cluster.AllNodes.Count || resource.IsPromotable;
+            return canDoHarm && !switches.Any(device => device.Covers(resource));
+        });
         return unprotectedResource is null
             ? null
             : $"'{level.Id}' leaves a node its power, and '{unprotectedResource.Id}' requires more; give it a "
@@ -118,8 +120,8 @@ internal static class AgentScopes
     }
 
     /// <summary>
-    /// Returns the device in the current configuration that has the same id and agent, provided that its scope was also
-    /// left to the meta-data; otherwise null.
+    /// Returns the running configuration's device with the same id and agent, or null. Only a device whose scope
+    /// depends on meta-data counts: one that is assumed to be a power switch, or that this class has changed.
     /// </summary>
     private static FencingDevice? FindRunningDevice(FencingDevice device, ClusterConfiguration? running) =>
         running?.Fencing.FirstOrDefault(each => each.Id == device.Id && each.Agent == device.Agent

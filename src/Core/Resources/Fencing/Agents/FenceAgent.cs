@@ -19,13 +19,9 @@ public sealed record FenceStep(string Action, bool IsStateless = false, bool For
 /// in the simulator.
 /// </summary>
 /// <remarks>
-/// A "plug" is the name under which a device knows a node. A "level" is a set of devices that fence a node together. An
-/// "action override" is a parameter such as <c>pcmk_off_action</c>, which replaces a standard action by another one.
-/// <para>
-/// This folder holds the conventions of fence agents. <c>FenceAgent</c> builds a call from <c>FenceParameters</c> and a
-/// <c>HostMap</c>. <c>FenceAbilities</c> holds what an agent's meta-data declare, and <c>AgentScopes</c> tells from
-/// them whether a device cuts power or storage.
-/// </para>
+/// A "plug" is the name under which a device knows a node, and the "host map" gives the plug of each node. A "level" is
+/// a set of devices that fence a node together. An "action override" is a parameter such as <c>pcmk_off_action</c>,
+/// which replaces a standard action by another one. <c>abilities</c> holds what the agent's meta-data declare.
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
@@ -37,14 +33,16 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
     public FenceAbilities Abilities => abilities;
 
     /// <summary>
-    /// Whether the device cuts storage or network, so that the node keeps running after <c>off</c>, whatever the
-    /// setting <c>cuts</c> says. Two cloud agents are listed by name, because they do not declare this.
+    /// Whether the device cuts storage or network instead of power, so that the node keeps running after <c>off</c>.
+    /// This is judged from the agent, and not from the device's setting <c>cuts</c>.
     /// </summary>
     public bool IsFabric
     {
         get
         {
             if (abilities.Unfences || FencingScopes.Of(device.Agent) != FencingScope.Power) return true;
+
+            // These two cloud agents cut the network without declaring it, so they are recognised by name.
             if (device.ScopeSource == ScopeOrigin.MetaData || device.Agent == "fence_aws_vpc_net") return true;
             return device.Agent == "fence_azure_arm" && _parameters["network_fencing"] is not null;
         }
@@ -89,6 +87,7 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
         PowerAction.Off => OffStep(call.SharesLevel),
         PowerAction.On => new FenceStep(_parameters.GetActionOverride("on") ?? "on"),
         _ when CanReportPlugStatus => new FenceStep(_parameters.GetActionOverride("status") ?? "status"),
+        // A node that keeps its power when it is fenced needs the status query to learn of its fencing.
         _ when device.LeavesPower => new FenceStep(
             "status", Refusal: "the agent has no 'status', so no node can find out that it is fenced; use another one"),
         // The agent cannot report a state, so the query only checks that the device responds.
@@ -174,6 +173,8 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
 
         // The agent's own reboot is used only if the device is alone in its level.
         var action = rebootAction is null || staysOff || sharesLevel ? offAction : rebootAction;
+
+        // A plain off really switches off, unlike an off action that is itself a reboot.
         var isPlainOff = action == offAction && offAction != "reboot";
         if (isPlainOff)
             return new FenceStep(

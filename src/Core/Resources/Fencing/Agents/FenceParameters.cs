@@ -44,7 +44,9 @@ public sealed class FenceParameters(FencingDevice device)
     /// <summary>The plug that is configured for all targets; null if there is none.</summary>
     public string? FixedPlug => PlugParameterNames.Select(name => this[name]).FirstOrDefault(plug => plug is not null);
 
-    /// <summary>The parameters by which the agent finds its target; empty for <c>none</c>.</summary>
+    /// <summary>
+    /// The names of the parameters that may carry the plug. Empty if <c>pcmk_host_argument</c> is <c>none</c>.
+    /// </summary>
     internal string[] PlugParameterNames => this[HostArgumentParameter] switch
     {
         null or "plug" or "port" => ["plug", "port"],
@@ -69,12 +71,17 @@ public sealed class FenceParameters(FencingDevice device)
     public string? WhyIgnored(string name, string value)
     {
         value = value.TrimEnd('\r', '\n');
-        // A parameter such as password@file gets its value from a file, which is not read here. So only its name is
-        // checked, without the suffix. The stand-in value "1" is harmless, except that it enables 'help' or 'version'.
+        // A parameter such as password@file gets its value from a file, which is not read here.
         if (ParameterName.IsFromFile(name))
-            return IsReadByCluster(ParameterName.ForAgent(name))
-                ? "the cluster itself needs its value; write that into the cluster file"
-                : WhyIgnored(ParameterName.ForAgent(name), "1");
+        {
+            var nameWithoutSuffix = ParameterName.ForAgent(name);
+            if (IsReadByCluster(nameWithoutSuffix))
+                return "the cluster itself needs its value; write that into the cluster file";
+
+            // Check only the name. The stand-in value "1" passes the checks below, except for 'help' and 'version'.
+            return WhyIgnored(nameWithoutSuffix, "1");
+        }
+
         if (!IsIdentifier(name)) return "it is no name of a parameter; use letters, digits and '_'";
         if (ActionParameterNames.Contains(Normalize(name)))
             return "the cluster chooses the action of each call; remove it, or write 'action: reboot' beside 'agent'";
@@ -107,8 +114,9 @@ public sealed class FenceParameters(FencingDevice device)
     }
 
     /// <summary>
-    /// Returns the parameter that names the plug; null if the agent is to get none. If the agent declares no such
-    /// parameter, the default one is used only if the host map has a plug for the node (<paramref name="isMapped"/>).
+    /// Returns the name of the parameter in which the plug is passed, or null to pass no plug. The first choice is
+    /// <c>pcmk_host_argument</c>, and the second is "plug" or "port" if the agent declares it. Failing both, "plug" is
+    /// used if the host map has a plug for the node (<paramref name="isMapped"/>).
     /// </summary>
     internal string? ChoosePlugParameter(FenceAbilities abilities, bool isMapped)
     {
@@ -161,7 +169,8 @@ public sealed class FenceParameters(FencingDevice device)
         SwitchOnActions.Contains(Normalize(actionName)) || IsCustomAction(actionName, "on");
 
     /// <summary>
-    /// Whether a word is a non-standard action that the device has configured for the given standard action.
+    /// Whether <paramref name="actionName"/> is a non-standard action that the device uses in place of
+    /// <paramref name="action"/>. For example, <c>pcmk_off_action=cut</c> makes "cut" a custom action for "off".
     /// </summary>
     private bool IsCustomAction(string actionName, string action) =>
         !QueryActions.Concat(FencingActions).Concat(SwitchOnActions).Contains(Normalize(actionName))

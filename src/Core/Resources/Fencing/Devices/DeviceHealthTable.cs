@@ -59,8 +59,8 @@ internal sealed class DeviceHealthTable(ClusterConfiguration configuration)
     }
 
     /// <summary>
-    /// Forgets the problems whose text begins with <paramref name="prefix"/>. This withdraws reports that a node is
-    /// off, once that node is known to have really been down.
+    /// Forgets the problems whose text begins with <paramref name="prefix"/>. For example, a check has blamed a device
+    /// for reporting the member n2 as off. If n2 then drops out of the view, the device was right after all.
     /// </summary>
     public void WithdrawProblems(string prefix, Effects effects)
     {

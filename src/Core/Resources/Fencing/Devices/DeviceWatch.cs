@@ -16,8 +16,9 @@ namespace Ocf.Resources;
 /// not send that result to the other members.
 /// <para>
 /// A "plug" is a device's outlet for one node, and a "check" asks one device about several plugs in turn. A "test" is a
-/// check that a client has requested. A node never queries its own plug, so in a test it delegates that to another
-/// member. Only "shared" devices can be checked, which are all but a plain watchdog.
+/// check that a client has requested. A node never queries its own plug, so in a test it delegates that query to
+/// another member. A device is "shared" if other nodes can call it, which holds for all devices but a plain watchdog.
+/// Only shared devices can be checked.
 /// </para>
 /// <para>
 /// This folder checks fence devices before they are needed. <c>DeviceWatch</c> runs each <c>PlugCheck</c> on the plugs
@@ -153,7 +154,8 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
 
     private void OnReconfigured(ClusterConfiguration next, Effects effects)
     {
-        // A device may have been fixed, so all are checked again.
+        // The change may have fixed a device, so all devices are checked again. If the first check is still to come,
+        // it does that, and no further timer is needed.
         if (_hasCheckedAllDevices) effects.After(FirstCheckDelay, new RecheckDue());
         configuration = next;
         _table = _table.CreateForConfiguration(next);
@@ -228,7 +230,8 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
     private void OnCheckFinished(Instant now, PlugCheck check, Effects effects)
     {
         var problems = check.FindProblems(PresentNodes, configuration);
-        if (check.Requester is var (requester, id)) // Null unless another member has delegated this check.
+        // Requester is null unless another member has delegated this check.
+        if (check.Requester is var (requester, id))
         {
             if (_view?.Level >= FeatureLevel.PlugChecks)
                 effects.Send(
@@ -244,6 +247,8 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         _rotation.RecordFailedPlugs(check.Device, lastingProblems);
         var problem = PlugCheck.SummarizeProblems(lastingProblems, check.QueriedNodes.Count(), configuration);
         _table.RecordCheck(now, self, check.Device.Id, problem, effects);
+
+        // Share the result. A periodic check of only remote nodes concerns the coordinator alone.
         var coversOnlyRemoteNodes = check.QueriedNodes.All(configuration.RemoteNodes.Contains);
         var mustShareResult = isTest || !coversOnlyRemoteNodes;
         if (_view?.Level >= FeatureLevel.DeviceChecks && mustShareResult)
@@ -266,8 +271,8 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
             var isSelected = test.Device == "" || test.Device == device.Id;
             if (!isSelected) continue;
 
-            // Other nodes' plugs are queried only if the device can fence a node that is up.
-            // The plugs of present nodes are checked first.
+            // Other nodes' plugs are queried only if the device can fence a node that is up. The plugs of present nodes
+            // come first, because false sorts before true.
             var others = device.Targets - self;
             NodeId[] targets = others.Overlaps(PresentNodes)
                 ? [.. others.Select(each => each).OrderBy(each => !PresentNodes.Contains(each))]
@@ -295,8 +300,9 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
     /// <summary>Has another member check this node's plug. Returns false if that is needless or impossible.</summary>
     private bool TryDelegateOwnPlugCheck(PlugCheck test, Effects effects)
     {
-        if (_view is not { Level: >= FeatureLevel.PlugChecks, Members.Count: > 1 }
-            || !test.Device.Targets.Contains(self) || test.HasTimedOut) return false;
+        // Delegation needs a second member, and a protocol level that has the request.
+        if (_view is not { Level: >= FeatureLevel.PlugChecks, Members.Count: > 1 }) return false;
+        if (!test.Device.Targets.Contains(self) || test.HasTimedOut) return false;
         _lastCallId++;
         _delegatedTests.Add(_lastCallId, test);
         effects.Send((_view.Nodes - self).Lowest, new PlugCheckRequest(_lastCallId, test.Device.Id));
@@ -305,8 +311,8 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
 
     private void OnPlugCheckRequest(NodeId from, PlugCheckRequest request, Effects effects)
     {
-        // If this node has no view at that protocol level, the requester is about to install another view, which ends
-        // its test.
+        // The requester sent this in a view whose protocol level has plug checks. If this node has no such view, the
+        // requester is about to install another view. That ends the requester's test, so no response is needed.
         if (_view is not { Level: >= FeatureLevel.PlugChecks } || from == self) return;
         var device = configuration.Fencing.FirstOrDefault(
             each => each.Id == request.Device && each.IsShared && each.Targets.Contains(from));

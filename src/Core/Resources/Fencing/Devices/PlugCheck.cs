@@ -66,8 +66,9 @@ internal sealed class PlugCheck(FencingDevice device, IReadOnlyList<NodeId> targ
     public static string SummarizeProblems(
         IReadOnlyList<PlugProblem> problems, int checkedCount, ClusterConfiguration configuration)
     {
-        // If the summary begins by reporting a node as off, the whole summary is withdrawn when that node is lost. So
-        // the other problems come first. A text that reports a node as off already contains that node's name.
+        // When a node is lost, DeviceWatch withdraws every summary that begins with that node's FormatOffPrefix. The
+        // "reported off" problems therefore come last, so that the other problems are not withdrawn with them. Their
+        // texts already name the node, so they need no "for NAMES:" prefix.
         var texts =
             from problem in problems
             orderby problem.IsReportedOff

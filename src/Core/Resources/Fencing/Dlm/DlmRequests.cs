@@ -3,14 +3,14 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Asks whether the kernel's DLM may recover the locks of a node, and optionally has that node fenced. The request is
-/// answered at once, and the client repeats it until recovery is allowed.
+/// Asks whether the kernel's distributed lock manager (DLM) may recover the locks of a node, and optionally has that
+/// node fenced. The request is answered at once, and the client repeats it until recovery is allowed.
 /// </summary>
 /// <param name="Number">The node's number. If null, the answer is only about the cluster.</param>
 /// <param name="Incarnation">The incarnation under which the node's <c>dlm_controld</c> ran.</param>
 /// <param name="Fence">
-/// The number of an incarnation of that node to fence if it is a member, for as long as the request is repeated. Zero
-/// requests no fencing.
+/// The incarnation of that node to fence; zero requests no fencing. The node is fenced only if it is a member, and the
+/// demand lasts for as long as the request is repeated.
 /// </param>
 [Wire(5, 19), Since(4)]
 internal sealed partial record AskDlmRecovery(ulong? Number = null, ulong Incarnation = 0, ulong Fence = 0)

@@ -52,15 +52,20 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     private Connectivity? _connectivity;
     private QuorumDecided? _quorumDecision;
 
-    // The peers to which this node recently had bad links, and those with which it lost contact, with the time of the
-    // last observation.
+    // The peers to which this node recently had bad links, and when a bad link was last observed.
     private (NodeSet Peers, Instant At) _badLinks;
+
+    // The members with which this node recently lost contact, and when that last happened.
     private (NodeSet Peers, Instant At) _lostContacts;
 
-    // When the record was last renewed, since when the links have been healthy, and when a member was last heard.
+    // The window and the suspicion timeout count from this time.
     private Instant _recordRenewedAt;
     private Instant _healthySince;
+
+    // When a heartbeat of any member was last heard.
     private Instant _lastHeardAt;
+
+    // The id of the machine's current boot.
     private string _boot = "";
     private bool _isLeaving;
     private bool _hasTimer;
@@ -86,7 +91,12 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     /// Whether this node can be put on probation: it is not leaving, the window is enabled, and one of its devices lets
     /// it return from a fencing by itself.
     /// </summary>
-    private bool IsProbationPossible => !_isLeaving && FenceLoopWindow > TimeSpan.Zero && configuration.Fencing.Any(
+    private bool IsProbationPossible => !_isLeaving && FenceLoopWindow > TimeSpan.Zero && CanReturnFromFencingUnaided;
+
+    /// <summary>
+    /// Whether a watchdog fences this node, so that it reboots, or a device that cuts only its storage or network.
+    /// </summary>
+    private bool CanReturnFromFencingUnaided => configuration.Fencing.Any(
         device => (device.IsWatchdog || device.LeavesPower) && device.Targets.Contains(self));
 
     private bool HasWatchdogWithoutPill => configuration.FindWatchdog(self) is { IsPoisonPill: false };
@@ -99,7 +109,7 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     private NodeSet ServingPeers => (AudiblePeers & configuration.MemberNodes)
         .Where(peer => _connectivity?.Said[peer.Index].History?.State == ServiceState.Serving);
 
-    /// <summary>Updates the probation. Called after each step of the component.</summary>
+    /// <summary>Updates the probation. The component that owns it calls this after each of its own steps.</summary>
     public void Step(in Input input, StorageAccess storage, Effects effects)
     {
         var now = input.Now;
@@ -164,7 +174,8 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
         // The machine has rebooted since the record was written, presumably because its watchdog fired.
         var wasReset = _record.Boot != _boot && configuration.FindWatchdog(self) is not null;
         var wasFencedWhileDegraded = !_record.Peers.IsEmpty && (_record.IsInForce || wasReset);
-        var isFirstRecordedReset = wasReset && _record is { Boot: not "", Relapses: 0 };
+        var hasStoredRecord = _record.Boot != "";
+        var isFirstRecordedReset = wasReset && hasStoredRecord && _record.Relapses == 0;
         if (IsProbationPossible && wasFencedWhileDegraded)
         {
             StartProbation(now, effects);
@@ -258,16 +269,14 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     }
 
     /// <summary>
-    /// Whether this node is already fenced and kept out by its bad links, although its record shows no problem yet.
+    /// Whether this node's storage is already cut and bad links keep it from rejoining, although it has stored no
+    /// suspicion. That happens if each earlier incarnation was fenced before it could measure its links.
     /// </summary>
     private bool IsFencedAndKeptOut(Instant now, StorageAccess storage) =>
         storage == StorageAccess.Cut && _record is { Relapses: 0, Peers.IsEmpty: true }
         && IsKeptOutByBadLinks(GetRecentPeers(_badLinks, now));
 
-    /// <summary>
-    /// Whether this node lacks quorum and has bad links to all serving peers. This test needs no stored suspicion. It
-    /// covers the case that each fenced incarnation ended before it could measure its links and store a suspicion.
-    /// </summary>
+    /// <summary>Whether this node lacks quorum and has bad links to all serving peers.</summary>
     private bool IsKeptOutByBadLinks(NodeSet badLinks) =>
         _quorumDecision is { Quorate: false } && !ServingPeers.IsEmpty && badLinks.Contains(ServingPeers);
 

@@ -12,12 +12,13 @@ namespace Ocf.Resources;
 /// </summary>
 /// <remarks>
 /// The other nodes consider an incarnation ended once they have fenced it, so an incarnation that has lost the storage
-/// never uses it again. Each device is first checked, and its access is <c>Asked</c> until it answers. The answer makes
-/// the access <c>Open</c> or <c>Cut</c>, and a failed check makes it <c>Unclear</c>. If the access is cut, the node:
+/// never uses it again. The node first asks each fence device whether it has access. The access is <c>Asked</c> until
+/// the device answers, and then <c>Open</c> (not fenced) or <c>Cut</c> (fenced). It is <c>Unclear</c> if the check has
+/// failed. If the access is cut, the node:
 /// <list type="number">
 /// <item>waits until nothing here uses the storage;</item>
 /// <item>waits for quorum, at most for <c>JoinTimeout</c>;</item>
-/// <item>turns the device on;</item>
+/// <item>turns the device on, which restores the access;</item>
 /// <item>announces its restart, so that its peers do not fence it for disappearing;</item>
 /// <item>restarts as a new incarnation, which may use the storage.</item>
 /// </list>
@@ -69,6 +70,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
 
     // When the last view was installed in which this node may have joined or rejoined others; null before the first.
     private Instant? _joinedAt;
+
     private ClusterConfiguration _configuration;
 
     // The event that will end this incarnation; null until a restart is decided.
@@ -100,6 +102,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
         _configuration = configuration;
         _probation = new Probation(self, configuration);
         Invariant.That(configuration.AllNodes.Contains(self));
+        // A device that "leaves power" fences by cutting storage or network, so the node must be unfenced there.
         foreach (var device in configuration.Fencing)
             if (device.LeavesPower && device.Targets.Contains(self))
                 _devices.Add(new DeviceState(device));
@@ -135,11 +138,16 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
 
     /// <summary>Whether the node may unfence itself and restart, which normally needs quorum.</summary>
     /// <remarks>
-    /// There are two reasons. First, a node outside the quorum may still be the target of a fence attempt, which fails
-    /// and is repeated if it finds the access open again
+    /// <para>
+    /// Quorum is needed for two reasons. First, the other nodes may still be fencing a node that is outside the quorum.
+    /// If that node restored its access meanwhile, their attempt would fail and be repeated
     /// (scenario <c>a-node-does-not-unfence-itself-while-it-is-being-fenced</c>). Second, only a member can announce
-    /// its restart. The wait for quorum is bounded, because the node may need the fenced network to join, or be the
-    /// last of a pair. At a protocol level without announcements, it is better to restart before joining.
+    /// its restart.
+    /// </para>
+    /// <para>
+    /// The wait for quorum is bounded, because the node may need the fenced network in order to join, or may be the
+    /// last survivor of two nodes. An older protocol level has no announcements, so there the node does not wait.
+    /// </para>
     /// </remarks>
     private bool MayRestart => _isQuorate || _hasQuorumWaitTimedOut || ProtocolLevel < FeatureLevel.StorageRestarts;
 
@@ -261,6 +269,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
 
     private void OnStorageRestart(NodeId from, StorageRestart restart, View view, Effects effects)
     {
+        // Life is the incarnation that the peer is about to end. RestartAwaited acknowledges the announcement.
         _awaitedRestarts.OnAnnounced(from, restart.Life, view, effects);
         if (view.Level >= FeatureLevel.Admission) effects.Send(from, new RestartAwaited(restart.Life));
     }
@@ -327,10 +336,11 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
             .FirstOrDefault(
                 device => AgentScopes.IsAssumedPowerSwitch(device) && _agentsReportedByPeers.Contains(device.Agent));
         if (misjudgedDevice is null) return;
-        // Announce the restart, but restart at once instead of waiting for acknowledgements. The peer that identified
-        // the agent will soon report itself as fenced. Yet that peer can still write as long as the disk has no
-        // reservation (a SCSI lock that admits only registered nodes). If this incarnation saw that report, it might
-        // start the peer's resources (scenario `an-unregistered-node-takes-nothing-over`).
+        // Announce the restart, but do not wait for acknowledgements, because waiting is unsafe here:
+        // 1. The peer that identified the agent will soon report itself as fenced.
+        // 2. That peer can still write while the disk has no SCSI reservation, which would admit only registered nodes.
+        // 3. If this incarnation lived to see the report, it might start the peer's resources a second time
+        //    (scenario `an-unregistered-node-takes-nothing-over`).
         TryAnnounceRestart(effects);
         _restartEvent = new UnfencingLearned(misjudgedDevice.Agent);
         effects.Raise(_restartEvent);
@@ -415,8 +425,9 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
 
         deviceState.IsCheckedSinceJoin = _hasJoined;
         Invariant.That(previousAccess != StorageAccess.Cut || deviceState.Access == StorageAccess.Cut);
-        effects.After(deviceState.Access == StorageAccess.Open ? GetCheckInterval(deviceState, now) : RetryInterval,
-            new AccessDue(deviceState.LastCallId));
+        var nextCallDelay =
+            deviceState.Access == StorageAccess.Open ? GetCheckInterval(deviceState, now) : RetryInterval;
+        effects.After(nextCallDelay, new AccessDue(deviceState.LastCallId));
     }
 
     /// <summary>
@@ -461,6 +472,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
         else effects.Raise(restartEvent);
     }
 
+    /// <summary>Announces the restart. Returns false if there is no view, or its protocol level is too old.</summary>
     private bool TryAnnounceRestart(Effects effects)
     {
         if (_view is not { Level: >= FeatureLevel.StorageRestarts } view) return false;
@@ -501,6 +513,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
             ? [.. from deviceState in _devices where deviceState.Access == StorageAccess.Cut select deviceState.Device]
             : [];
         if (access == _reportedAccess && cutBy.Length == _reportedCutCount) return;
+        // A device that is cut stays cut for the rest of this incarnation.
         Invariant.That(cutBy.Length >= _reportedCutCount);
         _reportedAccess = access;
         _reportedCutCount = cutBy.Length;

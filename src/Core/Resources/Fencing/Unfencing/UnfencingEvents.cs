@@ -3,6 +3,9 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
+// The events, messages and timers of unfencing. A node that is fenced from its storage keeps running. When it loses or
+// regains the storage, it announces a restart, ends its incarnation, and rejoins as a new one. Its peers wait for that.
+
 /// <summary>
 /// Ends this incarnation, because it has lost its storage, or has regained storage that only the next one may use.
 /// </summary>
@@ -41,7 +44,9 @@ internal sealed partial record AgentUnfences([Max(AgentUnfences.MaxPath)] string
 /// </summary>
 internal sealed record UnfencingLearned(string Agent) : LifeOver($"is told by a peer that {Agent} asks for unfencing");
 
-/// <summary>Lists the nodes that have announced a restart. Their absence is no reason to fence them yet.</summary>
+/// <summary>
+/// A local event that lists the nodes which have announced a restart. Their absence is no reason to fence them yet.
+/// </summary>
 public sealed record RestartsAwaited(NodeSet Nodes) : Event;
 
 /// <summary>The timer for this node's restart, after the members have had time to receive its announcement.</summary>
@@ -63,7 +68,7 @@ internal sealed record JoinOverdue : Alarm;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AccessDue(long Call) : Alarm;
 
-/// <summary>Acknowledges the <see cref="StorageRestart"/> of the given incarnation.</summary>
+/// <summary>A peer's acknowledgement of the <see cref="StorageRestart"/> of the given incarnation.</summary>
 [Wire(18, 2), Since(FeatureLevel.Admission)]
 internal sealed partial record RestartAwaited(ulong Incarnation) : Message
 {

@@ -5,19 +5,26 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Measures how long each lost node has been unable to feed its watchdog (paper 4.4.3), across changes of view and
-/// coordinator (scenario <c>restarts-of-another-node-do-not-hold-up-a-watchdog</c>). A node may feed its watchdog only
-/// while it has a lease, which a majority of the members must grant. A member grants none to a node outside its view.
-/// So each member counts how long the lost node has been outside its views, and reports that count in each view.
-/// The lost node has certainly been reset once no majority can have granted it a lease within the watchdog's timeout.
-/// If the node has a poison pill, the pill must also be older than that timeout.
+/// Tells when a lost node has certainly been reset by its watchdog (paper 4.4.3). For that it measures how long the
+/// node has been unable to feed the watchdog, across changes of view and coordinator
+/// (scenario <c>restarts-of-another-node-do-not-hold-up-a-watchdog</c>).
 /// </summary>
 /// <remarks>
-/// The counts work in one of two ways, depending on whether the view has electorates (stored quorum rules, such as a
-/// witness or zones).
+/// <list type="number">
+/// <item>A node may feed its watchdog only while it has a lease, which a majority of the members must grant.</item>
+/// <item>A member grants no lease to a node outside its view.</item>
+/// <item>
+/// So each member measures how long the lost node has been outside its views. That time is the member's "count". The
+/// member reports its count to the others in each new view.
+/// </item>
+/// <item>
+/// The lost node has been reset once the counts show that no majority can have granted it a lease within the watchdog's
+/// timeout. If the node has a poison pill, the pill must also be older than that timeout.
+/// </item>
+/// </list>
 /// <para>
-/// Without electorates, there is one count for each member. A member can vouch only for itself, because the others may
-/// have been in a view with the lost node meanwhile.
+/// If the view has no electorates (stored quorum rules, such as a witness or zones), there is one count for each
+/// member. A member can vouch only for itself, because the others may have been in a view with the lost node meanwhile.
 /// </para>
 /// <para>
 /// With electorates, a quorum need not overlap every earlier quorum, so the lost node may have got leases elsewhere.
@@ -49,9 +56,11 @@ internal sealed class AbsenceTracker(NodeId self, ClusterConfiguration configura
     public void OnView(View view, NodeSet knownOff, Effects effects)
     {
         if (view.Id == _view?.Id || view.Level < FeatureLevel.AbsenceReports || view.Remotes.Contains(self)) return;
+
         // Restart the counts when the votes change (Votes is their hash). Since the counts began, the node may have got
         // a lease from a majority of the old votes, and such a majority need not overlap a majority of the new ones.
         if (view.Votes != _view?.Votes) _absences.Clear();
+
         // With electorates, also restart them unless this view directly follows a quorate one. view.After is the packed
         // id of the preceding view, or zero if another view may have come between the two.
         var followsQuorateView = _view?.Id == _lastQuorateView && view.After == _lastQuorateView.Packed;
@@ -168,11 +177,10 @@ internal sealed class AbsenceTracker(NodeId self, ClusterConfiguration configura
         if (device.IsPoisonPill && (absence.PillAge ?? TimeSpan.Zero) < timeout) return false;
         if (_view?.Electorates is not null) return absence.TimeWithoutLease[self.Index] >= timeout;
 
-        // Find the members that may have granted a lease within the timeout. They must not be enough for a lease.
-        var mayHaveGranted = configuration.MemberNodes;
+        // Without electorates, the members that may have granted a lease within the timeout must be too few for one.
         var withoutRecentGrant =
             (absence.ReportingMembers + self).Where(member => absence.TimeWithoutLease[member.Index] >= timeout);
-        mayHaveGranted -= withoutRecentGrant;
+        var mayHaveGranted = configuration.MemberNodes - withoutRecentGrant;
         var votes = new Votes(configuration.Nodes);
         var isNeverReconfigured = configuration.Agreed.Number == 0;
         if (isNeverReconfigured) return !votes.IsMajority(mayHaveGranted);
@@ -180,10 +188,13 @@ internal sealed class AbsenceTracker(NodeId self, ClusterConfiguration configura
         // Counts that were made under other votes prove nothing about a majority of the configured votes.
         var doesViewUseConfiguredVotes = _view?.Votes == VoteChange.HashOf(configuration);
         if (!doesViewUseConfiguredVotes) return false;
+
+        // With two-node, one node has quorum alone, so the true majority that is demanded below cannot be required.
         if (PairRules.HalfHasQuorum(configuration)) return !votes.IsMajority(mayHaveGranted);
 
-        // After a reconfiguration, the lost node may count its grants by the previous or the next votes. Exactly half
-        // of the current votes need not block a majority of those, so a true majority must have stopped granting.
+        // After a reconfiguration, the lost node may count its grants by the previous or the next votes. If only half
+        // of the current votes have stopped granting, the rest may still be a majority by those other votes. So more
+        // than half must have stopped.
         return votes.IsMajority(configuration.MemberNodes - mayHaveGranted);
     }
 

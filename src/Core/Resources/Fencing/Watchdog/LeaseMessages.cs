@@ -66,17 +66,20 @@ internal sealed partial record ArmedBoot(
 /// <summary>The timeout by which an earlier incarnation's watchdog should have reset the node.</summary>
 internal sealed record ResetOverdue : Alarm;
 
-/// <summary>The timer for stopping the watchdog again while fencing is disarmed.</summary>
+/// <summary>The timer for stopping the watchdog again, which is repeated as long as fencing is disarmed.</summary>
 internal sealed record DisarmDue : Alarm;
 
-/// <summary>The timer for the next lease request.</summary>
+/// <summary>The timer for the next lease request. <c>Number</c> is that of the previous request.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LeaseDue(ulong Number) : Alarm;
 
 /// <summary>The timer for repeating a lease request to the members that have not answered it.</summary>
 internal sealed record LeaseRepeatDue(ulong Number) : Alarm;
 
-/// <summary>What a member has counted for a lost node. Sent in each view, and after writing a poison pill.</summary>
+/// <summary>
+/// A member's report on a lost node, from which the others judge when that node's watchdog must have reset it. The
+/// member sends it in each view, and after writing a poison pill.
+/// </summary>
 /// <param name="WithoutLease">The sender has granted the node no lease for at least this time.</param>
 /// <param name="HasPill">
 /// A poison pill for the node's newest known incarnation is on the disk that the node reads.

@@ -29,15 +29,17 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     // default(WatchdogTerms), which means "no watchdog".
     private WatchdogTerms? _reportedTerms;
 
-    // While fencing is disarmed: why the watchdog may still run (null once it has stopped), and whether a stop is
-    // pending.
+    // While fencing is disarmed: why the watchdog may still run, or null once it has stopped. The initial text applies
+    // until KeepStopped is first called.
     private string? _whyNotStopped = "the node has had no quorum since its daemon started";
+
+    // Whether a stop that KeepStopped has requested still awaits its reply.
     private bool _isStopping;
 
     // When the driver first answered that it is busy.
     private Instant? _busySince;
 
-    // Call ids are negative, so that they differ from those for the shared disk.
+    // Call ids count down from -1, so that they differ from the ids of calls to the poison pill's shared disk.
     private long _lastCallId;
 
     // The last call to the configured device. A stop sent by RequestStop is not awaited.
@@ -50,8 +52,8 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     /// Whether the watchdog was armed with different settings, which the other nodes may still use for their wait.
     /// </summary>
     public bool HaveSettingsChanged =>
-        _lastArmedWatchdog is not null && (_lastArmedWatchdog.Terms,
-            _lastArmedWatchdog.Disk) != (_configuredWatchdog.Terms, _configuredWatchdog.Disk);
+        _lastArmedWatchdog is not null
+        && (_lastArmedWatchdog.Terms, _lastArmedWatchdog.Disk) != (_configuredWatchdog.Terms, _configuredWatchdog.Disk);
 
     /// <summary>Whether this incarnation has opened the device, or has tried to.</summary>
     public bool IsOpen { get; private set; }
@@ -102,8 +104,9 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
         var isInheritedAndUntouched = IsInherited && !IsOpen;
         if (isInheritedAndUntouched)
         {
-            // The watchdog should fire within a quarter of the timeout. But a detach may have stopped it, so reset
-            // explicitly if the node is still running after half of the timeout.
+            // The device's timeout is how long the other nodes wait, and the watchdog fires within a quarter of it. But
+            // the previous daemon may have stopped the watchdog when it detached. So reset the node explicitly if it
+            // still runs after half of the timeout.
             effects.After(new TimeSpan(device.Timeout.Ticks / 2), new ResetOverdue());
         }
         else
@@ -133,6 +136,7 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
         if (isStillConfigured) return;
         RequestStop(previous, effects);
         _lastArmedWatchdog = null;
+        // If no watchdog is configured any more, delete the stored record of the armed one.
         if (device is null) effects.Delete(new RecordRange(ArmedBoot.Wire.Tag, First: 0, Last: 0));
     }
 
@@ -161,7 +165,8 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     public bool IsAwaitedReply(PowerReply reply) => reply.Id == _awaitedCallId;
 
     /// <summary>
-    /// Handles the reply to the last call. It reports whether the watchdog is armed, and stores that it is.
+    /// Handles the reply to the last call. After the first successful feed, it raises <see cref="WatchdogOpened"/> and
+    /// stores the record of the armed watchdog. If the watchdog cannot be armed, it raises that event with empty terms.
     /// </summary>
     /// <param name="protocolLevel">The cluster's protocol level.</param>
     /// <returns>True if the watchdog has been fed.</returns>

@@ -13,14 +13,18 @@ namespace Ocf.Resources;
 /// a node without a lease keeps running as long as it can read the disk and finds no poison pill there.
 /// </summary>
 /// <remarks>
-/// The watchdog is fed in response to replies, never by a timer, and it is running before the first request is sent. So
-/// if a reply is too late, the node has already been reset, regardless of its own clock.
+/// The watchdog is fed only in response to replies, never by a timer, and it is running before the first request is
+/// sent. So if a reply is too late, the node has already been reset, regardless of its own clock.
 /// <para>
-/// Each period has these steps: <c>StartLeaseRequest</c> sends a numbered <c>LeaseAsked</c>; the members answer with
-/// <c>LeaseGranted</c>; a write quorum of grants leads to one feed; and when the device confirms that feed, the node
-/// holds the lease, which lets resources start. A watchdog is "inherited" if an earlier incarnation armed it in this
-/// boot. A "spare lease" is one more grant, kept in reserve for feeding the watchdog while a new view waits for the
-/// vote of a witness.
+/// Each period has these steps:
+/// <list type="number">
+/// <item><c>StartLeaseRequest</c> sends a numbered <c>LeaseAsked</c> to the view.</item>
+/// <item>The members answer with <c>LeaseGranted</c>.</item>
+/// <item>Once a write quorum has answered, the node feeds the watchdog once.</item>
+/// <item>When the device confirms that feed, the node holds the lease, which lets resources start.</item>
+/// </list>
+/// A watchdog is "inherited" if an earlier incarnation armed it in this boot. A "spare lease" is one more grant, kept
+/// in reserve for feeding the watchdog while a new view waits for the vote of a witness.
 /// </para>
 /// <para>
 /// This folder lets a node fence itself with a watchdog. <c>SelfFencing</c> obtains the leases, <c>OwnWatchdog</c>
@@ -35,7 +39,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
     /// <summary>How often in one period a lease request is repeated, until enough nodes have granted it.</summary>
     private const int RequestsPerPeriod = 16;
 
-    /// <summary><c>ocf fence disarm</c> ends when each member reports this.</summary>
+    /// <summary>The command <c>ocf fence disarm</c> waits until every member reports this finding.</summary>
     internal static readonly FindingKind DisarmedFinding = new(
         "fencing-disarmed", "has fencing disarmed, so no resource is monitored or recovered; {remedy}",
         "after the work run: ocf fence arm");
@@ -71,7 +75,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
     private ClusterConfiguration _configuration;
     private QuorumDecided? _quorumDecision;
 
-    // The configured votes and their hash. The grants are counted by these votes if _quorum is null.
+    // The configured votes and their hash. The grants are counted by these votes if _viewQuorum is null.
     private (ulong Hash, Votes Tally) _votes;
 
     // The quorum rules of the current view; null if only the plain majority or 'two-node' applies.
@@ -117,8 +121,9 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
         Raises = [typeof(LeaseChanged), typeof(WatchdogOpened), typeof(SelfFencingChanged)],
         Tells = [typeof(IncarnationRefused)],
 
-        // KeepsForLife selects the settings whose change needs a restart. The fencing topology is among them, because
-        // it determines which watchdog a node has. Votes need a restart only while an earlier release is present.
+        // KeepsForLife returns whether a change of the setting at this path needs a restart of the node. With a
+        // watchdog, those are its own settings, the fencing topology (which determines a node's watchdog), disarming,
+        // and the votes. The votes need a restart only while a node of an earlier release is present.
         KeepsForLife = (cluster, path) => cluster.Fencing.Any(device => device.IsWatchdog
             && (device.Owns(path) || path.Split('.')
                 is ["fencing-topology", ..] or ["nodes", .., "votes"] or ["properties", "fencing-disarmed"])),
@@ -255,6 +260,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
 
     private void OnWatchdogReply(Instant now, PowerReply reply, Effects effects)
     {
+        // OnReply returns whether the device has confirmed a feed.
         var isFed = _ownWatchdog.OnReply(now, reply, _quorumDecision?.View.Level ?? 0, effects);
         // The lease is held only if the feed succeeded, was earned by the current request, and that request was sent
         // while the watchdog was already running.
@@ -269,12 +275,14 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
     {
         if (_pillReader is null) return;
 
-        // A null verdict decides nothing. Before the first lease request, a read only registers this incarnation.
+        // The verdict is null if the read decides nothing. Before the first lease request, a read only registers this
+        // incarnation, and must neither feed nor reset.
         var verdict = _pillReader.OnReply(reply);
         if (verdict is not { } mayKeepRunning || !_isRequestingLeases) return;
         if (mayKeepRunning) FeedOncePerRequest(effects);
         else _ownWatchdog.ResetOrLetExpire(effects);
-        // The disk is trusted from now on, so read again at once: that read registers this incarnation.
+        // This read has shown that the disk is the one which an earlier incarnation used. Read again at once, because
+        // the next read registers this incarnation there.
         if (_pillReader.HasJustRecognisedDisk) ReadPillSlot(_pillReader, effects);
     }
 
@@ -303,7 +311,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
         if (_watchdogConfiguration is null) return;
         effects.Raise(new LeaseChanged(IsHeld: false));
         _pillReader?.OnStarted(started, _ownWatchdog.HaveSettingsChanged);
-        // In the same boot, the watchdog has kept running since the node's previous process ended.
+        // If the daemon has restarted without a reboot, the watchdog of a poison pill is still running. It must be fed
+        // soon, so begin to request leases at once, without waiting for a quorum.
         _isRequestingLeases = _pillReader is { IsSameBoot: true };
         _ownWatchdog.IsInherited |= _isRequestingLeases;
         if (_isRequestingLeases) StartLeaseRequest(effects);
@@ -332,7 +341,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
         if (!hasViewOrQuorumChanged || _hasLeft) return;
         if (_watchdogConfiguration is null)
         {
-            // Stop a watchdog that an earlier incarnation left running, once no node can rely on it.
+            // This node has no watchdog now. If an earlier incarnation left one running, stop it once no node can rely
+            // on it. While fencing is disarmed, that stop is repeated in each period.
             if (!_ownWatchdog.IsInherited || !IsKnownToLaterQuorums(decided)) return;
             if (!_configuration.Properties.IsFencingDisarmed) _ownWatchdog.StopPreviousWatchdog(effects);
             else if (!_ownWatchdog.IsKeptStopped) _ownWatchdog.KeepStopped(effects);
@@ -360,8 +370,9 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
 
     /// <summary>
     /// Whether every later quorum will know this incarnation. If so, no node will assume that this node was reset by a
-    /// watchdog that an earlier incarnation armed. One node of a two-node cluster with wait-for-all also qualifies,
-    /// because it has quorum only when it has met its peer, or knows that the peer is off.
+    /// watchdog that an earlier incarnation armed. That holds if the view's members form a write quorum. It also holds
+    /// for one node of a two-node cluster with wait-for-all, which has quorum only when it has met its peer, or knows
+    /// that the peer is off.
     /// </summary>
     private bool IsKnownToLaterQuorums(QuorumDecided decided)
     {
@@ -393,6 +404,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
         var notYetGranted = view.Nodes - _grantors - _self;
         if (view.Level >= FeatureLevel.WatchdogLeases)
             effects.Send(notYetGranted, new LeaseAsked(view.Id, _requestNumber));
+
+        // This node grants its own request.
         OnGranted(_self, effects);
 
         // Repeat the request. If every grant is needed, packet loss would otherwise reset both ends of the lossy link
@@ -411,8 +424,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
 
     /// <summary>
     /// Whether the grantors are enough for a lease. They are counted by the votes of the view, because every later
-    /// quorum overlaps a majority by those votes. A remote node may not know these votes. It then requires grants from
-    /// all members, which form a majority in any quorate view, unless that view is one node of a two-node cluster.
+    /// quorum overlaps a majority by those votes.
     /// </summary>
     private bool IsWriteQuorum(NodeSet grantors, View view)
     {
@@ -422,6 +434,9 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
         // A view carries only the hash of its votes, or zero if it has none.
         var areVotesKnown = view.Votes == 0 || view.Votes == _votes.Hash;
         if (areVotesKnown) return _votes.Tally.IsMajority(grantors);
+
+        // A remote node may not know the view's votes, and then requires grants from all members. The members of a
+        // quorate view are a majority, unless the view is a single node of a two-node cluster.
         var members = view.Nodes - view.Remotes;
         return members.Count > 1 && grantors.Contains(members);
     }
@@ -443,8 +458,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
     }
 
     /// <summary>
-    /// Requests a spare lease for a wait for the witness. A node with a poison pill needs none, because reading its
-    /// disk feeds its watchdog.
+    /// Requests a spare lease if the cluster has a witness, for whose vote a later view may have to wait. A node with a
+    /// poison pill needs no spare lease, because reading its disk feeds its watchdog.
     /// </summary>
     private void RequestSpareLease(Effects effects)
     {

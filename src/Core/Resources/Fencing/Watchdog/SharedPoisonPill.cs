@@ -11,9 +11,9 @@ namespace Ocf.Resources;
 /// so a pill never needs to be cleared.
 /// </summary>
 /// <remarks>
-/// The slot holds two numbers, which each read returns. <c>Life</c> is the incarnation that the pill names, or zero if
-/// there is no pill. <c>Reader</c> is the last incarnation of this node that has registered, that is, has written its
-/// own number there. The outcome <c>On</c> means that the read succeeded.
+/// The node reads the slot repeatedly, and a read that finds no pill lets it feed its watchdog. Each read returns two
+/// numbers. <c>Life</c> is the incarnation that the pill names, or zero if there is no pill. <c>Reader</c> is the last
+/// incarnation of this node that has registered, that is, has written its own number to the slot.
 /// <para>
 /// Finding no pill keeps the node alive only if the disk is "trusted": known to be the one on which the others would
 /// write a pill. After a reboot with unchanged settings it is trusted at once. After a restart of the daemon it is
@@ -109,21 +109,23 @@ internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
     /// (scenario <c>an-old-pill-spares-a-node-of-a-reinstalled-cluster</c>).
     /// </summary>
     public bool IsForLaterIncarnation(PowerReply reply) =>
-        reply.Outcome == PowerOutcome.On && reply.Life > _incarnation && reply.Life < Incarnations.MaxReported;
+        HasReadSucceeded(reply) && reply.Life > _incarnation && reply.Life < Incarnations.MaxReported;
 
     /// <summary>Reads the slot, and registers this incarnation on the disk if that is due.</summary>
     public void ReadSlot(long callId, Effects effects)
     {
         Invariant.That(callId > _lastCallId);
         _lastCallId = callId;
+        // Fires is the time after its last feed at which the watchdog resets the node.
         var timeout = WatchdogTimes.Of(device).Fires;
+
         // Do not register on a disk that is not trusted yet: the next incarnation would treat the registration as proof
-        // that this is the right disk. With changed settings that cannot happen, because OnReply then recognises no
-        // disk. The number zero registers nothing.
+        // that this is the right disk. With changed settings, registering is harmless, because OnReply then accepts no
+        // registration as proof.
         var mustRegister = !IsRegistered && (_isDiskTrusted || _haveSettingsChanged);
         var incarnationToRegister = mustRegister ? _incarnation : 0;
 
-        // The action ReadSentence reads the slot. In the call, Life is the number to register.
+        // The action ReadSentence reads the slot. In the call, Life is the number to register, or zero for none.
         effects.Ask(
             new PowerCall(callId, device, self, PowerAction.ReadSentence, timeout) { Life = incarnationToRegister });
     }
@@ -134,23 +136,29 @@ internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
     /// </summary>
     public bool? OnReply(PowerReply reply)
     {
-        IsRegistered |= reply.Reader == _incarnation; // Even a reply that is too late to feed the watchdog counts.
+        var registeredIncarnation = reply.Reader;
+        var pillIncarnation = reply.Life;
+
+        // A reply to an earlier call is too late to feed the watchdog, but it still proves the registration.
+        IsRegistered |= registeredIncarnation == _incarnation;
         HasJustRecognisedDisk = false;
         if (reply.Id != _lastCallId) return null;
-        Problem = reply.Outcome == PowerOutcome.On ? "" : reply.Reason;
-        if (reply.Outcome != PowerOutcome.On) return null;
-        if (IsRegistered && reply.Reader != _incarnation)
+        Problem = HasReadSucceeded(reply) ? "" : reply.Reason;
+        if (!HasReadSucceeded(reply)) return null;
+        if (IsRegistered && registeredIncarnation != _incarnation)
         {
             Problem = "the disk has been replaced or erased; restore it, or restart this node";
             return null;
         }
 
         Invariant.That(_firstIncarnationOfBoot <= _incarnation);
-        var doesPillApply = reply.Life > 0 && reply.Life >= _firstIncarnationOfBoot;
+        var doesPillApply = pillIncarnation > 0 && pillIncarnation >= _firstIncarnationOfBoot;
         if (doesPillApply) return false;
-        var wasRegisteredInThisBoot = reply.Reader > 0 && reply.Reader >= _firstIncarnationOfBoot;
+        var wasRegisteredInThisBoot = registeredIncarnation > 0 && registeredIncarnation >= _firstIncarnationOfBoot;
         HasJustRecognisedDisk = !_isDiskTrusted && !_haveSettingsChanged && wasRegisteredInThisBoot;
         _isDiskTrusted |= HasJustRecognisedDisk;
         return _isDiskTrusted ? true : null;
     }
+
+    private static bool HasReadSucceeded(PowerReply reply) => reply.Outcome == PowerOutcome.On;
 }

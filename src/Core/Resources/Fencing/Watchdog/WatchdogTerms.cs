@@ -4,10 +4,12 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// The settings of a watchdog that the other nodes need in order to wait for it. The default value means no watchdog.
+/// The settings of a node's watchdog, from which the other nodes know how long to wait until it has reset that node.
+/// The default value means no watchdog.
 /// </summary>
 /// <param name="HasPill">
-/// Reading a shared disk also feeds the watchdog, so the end of its leases alone does not reset the node.
+/// Whether the device also uses a poison pill. The node then feeds its watchdog as long as it can read the shared disk.
+/// So the other nodes cannot assume that it resets itself merely because its leases have expired.
 /// </param>
 [Wire]
 internal readonly partial record struct WatchdogTerms(TimeSpan Timeout, bool HasPill)

@@ -70,12 +70,17 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
     {
         Invariant.That(_unannouncedLosses.Length == previous.Resources.Count);
         var resources = view.Configuration.Resources;
-        _unannouncedLosses = [.. resources.Select(
-            each => previous.FindResource(each.Id) is >= 0 and var i ? _unannouncedLosses[i] : default)];
+        _unannouncedLosses = [.. resources.Select(each => GetPreviousLosses(each.Id))];
         for (var i = 0; i < _unannouncedLosses.Length; i++) _unannouncedLosses[i] &= view.Configuration.AllNodes;
         _transitions.Clear();
         _rounds = new Round?[resources.Count];
         _notifyingResources = FindNotifyingResources(view.Configuration);
+
+        NodeSet GetPreviousLosses(string id)
+        {
+            var previousIndex = previous.FindResource(id);
+            return previousIndex >= 0 ? _unannouncedLosses[previousIndex] : NodeSet.Empty;
+        }
     }
 
     private static int[] FindNotifyingResources(ClusterConfiguration configuration) =>
@@ -103,7 +108,8 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
     {
         var resource = action.Resource;
         if (view.Configuration.Resources[resource].CloneOptions is not { Notifies: true }) return true;
-        if (_rounds[resource] is null && (!IsIdle(resource) || MustWaitForStart(action, plan))) return false;
+        var isNewRound = _rounds[resource] is null;
+        if (isNewRound && (!IsIdle(resource) || MustWaitForStart(action, plan))) return false;
         // The subjects of a round are all nodes for which the plan has this action on this resource.
         var subjects = NodeSet.Empty;
         foreach (var each in plan.Actions)
@@ -152,6 +158,7 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
             }
             else if (round.HasBegun && !IsPlanned(resource, round, planned) && IsIdle(resource))
             {
+                // The round's actions have ended, so send the "after" notifications.
                 round.HasEnded = true;
                 round.NodesToNotify = GetActiveNodes(resource);
                 if (TryCompleteNotifications(resource, round, effects)) _rounds[resource] = null;
@@ -189,18 +196,20 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
     {
         // What the schedule still has to do. An instance that awaits its stop counts as active, even if it has failed.
         var remainingWork = new CloneTransition(
-            GetActiveNodes(resource) | GetPendingNodes(AgentAction.Stop), GetPromotedNodes(resource),
-            GetPendingNodes(AgentAction.Demote),
-            GetPendingNodes(AgentAction.Stop), GetPendingNodes(AgentAction.Start),
-            GetPendingNodes(AgentAction.Promote));
-        var transition =
-            _transitions.TryGetValue(resource, out var last) && last.Remainder == remainingWork
-                ? last.Whole
-                : remainingWork;
+            Active: GetActiveNodes(resource) | GetPendingNodes(AgentAction.Stop),
+            Promoted: GetPromotedNodes(resource),
+            Demote: GetPendingNodes(AgentAction.Demote),
+            Stop: GetPendingNodes(AgentAction.Stop),
+            Start: GetPendingNodes(AgentAction.Start),
+            Promote: GetPendingNodes(AgentAction.Promote));
+        // If exactly the rest of the last transition remains, this round continues it. Otherwise a new one begins.
+        var transition = remainingWork;
+        if (_transitions.TryGetValue(resource, out var last) && last.Remainder == remainingWork)
+            transition = last.Whole;
         _transitions[resource] = (transition, remainingWork.WithActionCompleted(action, subjects));
         // Agents assume that the phases run in a fixed order, so they treat every earlier phase as done. If this round
-        // overtakes steps of an earlier phase, those steps are removed from the transition that the agents see. The
-        // stored transition is dropped too, so that the overtaken steps later form a new one.
+        // runs before steps of an earlier phase, such as a start before a pending stop, remove those steps from the
+        // transition that the agents see. Drop the stored transition too, so that those steps later form a new one.
         foreach (var earlierPhase in CloneTransition.Phases.TakeWhile(phase => phase != action))
         {
             if (remainingWork.GetNodesFor(earlierPhase) is not { IsEmpty: false } pendingNodes) continue;
@@ -212,8 +221,8 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
             _transitions.Remove(resource);
         }
 
-        var round = new Round(
-            action, subjects) { Transition = transition, LaterNodes = remainingWork.GetNodesFor(action) - subjects };
+        var laterNodes = remainingWork.GetNodesFor(action) - subjects;
+        var round = new Round(action, subjects) { Transition = transition, LaterNodes = laterNodes };
         round.NodesToNotify = GetRecipients(resource, round);
         return round;
 
@@ -303,9 +312,15 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
     /// Builds the round's notification. In an "after" notification, agents assume that the action is done on every
     /// node for which the transition lists it. So the nodes that get the action only in a later round are omitted.
     /// </summary>
-    private PeerNews GetPeerUpdate(int resource, Round round) => new(
-        !round.HasEnded, round.Action, round.Subjects, GetActiveNodes(resource), GetPromotedNodes(resource),
-        round.HasEnded ? round.Transition?.WithoutAction(round.Action, round.LaterNodes) : round.Transition);
+    private PeerNews GetPeerUpdate(int resource, Round round)
+    {
+        var isBeforeAction = !round.HasEnded;
+        var activeNodes = GetActiveNodes(resource);
+        var promotedNodes = GetPromotedNodes(resource);
+        var transition =
+            isBeforeAction ? round.Transition : round.Transition?.WithoutAction(round.Action, round.LaterNodes);
+        return new PeerNews(isBeforeAction, round.Action, round.Subjects, activeNodes, promotedNodes, transition);
+    }
 
     /// <summary>
     /// Returns the nodes to notify. A failed instance is notified before its own stop or demotion, because PAF can end

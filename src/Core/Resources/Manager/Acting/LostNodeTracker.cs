@@ -9,9 +9,9 @@ namespace Ocf.Resources;
 /// those nodes, so a degraded node whose fencing takes long does not delay the recovery from another node's loss.
 /// </summary>
 /// <remarks>
-/// The coordinator knows from a lost node's last reports what that node runs. That knowledge holds only if no other
-/// quorate view can have sent the node an action since. <see cref="View.After"/> shows that: it names the previous
-/// view if no other quorate view can have come in between. In every other case the lost node may run anything.
+/// For example, n3 has reported the resource db as stopped, and is then lost. Then db may start elsewhere before n3 is
+/// fenced. This is safe only if nobody else can have told n3 to start db meanwhile: this node must have coordinated the
+/// previous view, and no other quorate view can have come in between. Otherwise a lost node may run anything.
 /// </remarks>
 internal sealed class LostNodeTracker(ManagerView view)
 {
@@ -32,11 +32,13 @@ internal sealed class LostNodeTracker(ManagerView view)
     public void OnViewBegun(
         View newView, MemberReports reports, PendingActionTracker actions, Predicate<ResourceGroup> mayBeStartedByHand)
     {
-        // Whether this node coordinated the previous view, and no other quorate view can have come in between.
+        // Whether this node coordinated the previous view, and no other quorate view can have come in between. Only in
+        // the absence of such a view does View.After name the previous view.
         var followsOwnView =
             _previousView is { } last && last.Coordinator == view.Self && newView.After == last.Id.Packed;
         Invariant.That(_previousView is null || newView.Id.CompareTo(_previousView.Id) > 0);
         Invariant.That(_previousView is null || _previousView.Nodes.Contains(reports.Reported));
+
         // The members of the previous view whose reports arrived in full.
         var fullyReportedMembers = _previousView is null ? NodeSet.Empty : _previousView.Nodes & reports.Reported;
         // An orphan, which is a deleted resource that still runs, may be any resource under a previous id. So a member
@@ -47,6 +49,7 @@ internal sealed class LostNodeTracker(ManagerView view)
         foreach (var node in newView.Nodes)
             if (_previousView?.IncarnationOf(node) == newView.IncarnationOf(node))
                 membersNotRestarted += node;
+
         for (var i = 0; i < _possibleHosts.Length; i++)
         {
             var areHostsKnown = followsOwnView && !MayStartElsewhere(view.Configuration.Resources[i], newView)
@@ -61,17 +64,20 @@ internal sealed class LostNodeTracker(ManagerView view)
             _possibleHosts[i] |= newView.Nodes;
             // A member is idle if it has reported the resource as stopped. It is also idle if it was idle before and
             // has not reported since, because no action is sent to a member before its report
-            // (scenario lost-large-packets-are-found-before-a-failover).
+            // (scenario `lost-large-packets-are-found-before-a-failover`).
             var reportedAsStopped = reports.Table.In(i, ResourceState.Stopped) & fullyReportedMembers;
             var idle = reportedAsStopped | (_idleMembers[i] - fullyReportedMembers);
+
             // Exclude the members with a sign of activity. A report comes in parts, so even a member that has not
             // reported in full may have shown that a probe found the resource.
             foreach (var node in idle)
                 if (actions.HasPendingAction(i, node) || membersWithOrphans.Contains(node)
                     || reports.Table[node, i].State is not (ResourceState.Stopped or ResourceState.Unknown))
                     idle -= node;
+
             // An idle member that is now lost cannot be running the resource.
-            _possibleHosts[i] -= idle - newView.Nodes;
+            var lostIdleNodes = idle - newView.Nodes;
+            _possibleHosts[i] -= lostIdleNodes;
             _idleMembers[i] = idle & membersNotRestarted;
             Invariant.That(_possibleHosts[i].Contains(newView.Nodes)); // Any member may start the resource from now on.
         }
@@ -83,10 +89,11 @@ internal sealed class LostNodeTracker(ManagerView view)
     /// Whether the nodes that are missing from the view may have started the resource in a partition of their own. Two
     /// partitions can act at once only in a two-node cluster, or where quorum is ignored (<c>MayHaveRival</c>). The
     /// other partition may then start the resource in two cases:
-    /// 1. The resource is a clone. The other partition counts each node of this view as one instance, and may still be
-    /// below <c>clone-max</c> (scenario a-split-pair-keeps-to-clone-max).
-    /// 2. There are remote nodes. That partition can attach a lost remote node, and fencing the partition does not stop
-    /// what it has started there (scenario a-remote-node-that-changes-sides-is-fenced-before-a-takeover).
+    /// 1. The resource is a clone. The other partition assumes one instance on each node of this view, and starts more
+    /// if that total is below <c>clone-max</c> (scenario <c>a-split-pair-keeps-to-clone-max</c>).
+    /// 2. There are remote nodes. The other partition can connect to a lost remote node and start the resource there.
+    /// Fencing that partition's members does not stop the resource on the remote node
+    /// (scenario <c>a-remote-node-that-changes-sides-is-fenced-before-a-takeover</c>).
     /// </summary>
     private bool MayStartElsewhere(Resource resource, View newView)
     {

@@ -8,7 +8,8 @@ namespace Ocf.Resources;
 /// resource on each node, and it is resent at a fixed interval until the node accepts it.
 /// </summary>
 /// <remarks>
-/// The "head" of a view (<c>IsHead</c>) is the member to which the other members report.
+/// The "head" of a view (<c>IsHead</c>) is the member to which the other members report. Only the head has pending
+/// actions. A "slot" is the index of one resource on one node in the array of pending actions.
 /// <para>
 /// This folder carries out the actions of a plan. <c>PendingActionTracker</c> sends and tracks them within the
 /// <c>ActionLimits</c>, and <c>ResendTimer</c> times the retries. <c>CloneNotificationRounds</c> surrounds them with
@@ -116,10 +117,13 @@ internal sealed class PendingActionTracker
 
     /// <summary>
     /// Handles a request that was never transmitted, because this node's slow disk held it back. Returns true if the
-    /// action was withdrawn, so that it is planned again. That happens only if no other send of the same action may
-    /// have left this node; <c>Copies</c> counts those sends. Otherwise the action stays pending: its node may be
-    /// executing it, and the resource would run twice if it were started elsewhere now.
+    /// action was withdrawn, so that it is planned again.
     /// </summary>
+    /// <remarks>
+    /// An action may have been sent several times; <c>Copies</c> counts the sends that may have left this node. While
+    /// one remains, the action stays pending. Its node may be executing it, and the resource would run twice if it were
+    /// started elsewhere now.
+    /// </remarks>
     public bool TryWithdraw(RunAction request)
     {
         var resource = _view.Configuration.FindResource(request.Resource);

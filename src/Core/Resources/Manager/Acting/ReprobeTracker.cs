@@ -3,9 +3,10 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Keeps the coordinator from acting on resources that are managed again, until all members have begun to probe them
-/// (paper 4.4.5). An operator may have started such a resource by hand, and the members' last reports do not show that.
-/// The coordinator learns of the command that manages it again before the members do, and so must ask them to probe.
+/// Keeps the coordinator from acting on resources that were unmanaged and are now managed again, until all members have
+/// begun to probe them (paper 4.4.5). An operator may have started such a resource by hand, and the members' last
+/// reports do not show that. The coordinator is the first to learn that a resource is managed again, and so must ask
+/// the members to probe.
 /// </summary>
 /// <remarks>
 /// 1. <see cref="RecordUnmanaged"/> collects the groups that are unmanaged and the nodes that are under maintenance.
@@ -52,6 +53,7 @@ internal sealed class ReprobeTracker(ManagerView view)
     /// <summary>Adds what a state leaves unmanaged or under maintenance to the sets that will need a probe.</summary>
     public void RecordUnmanaged(OperatorState state)
     {
+        // Older protocol levels have no probe rounds, and the state of the current round is recorded already.
         if (view.Current is not { Level: >= FeatureLevel.Reprobes } || state == _stateOfCurrentRound) return;
         _unmanagedGroups.UnionWith(
             view.Configuration.Groups.Where(each => !state.IsManaged(each)).Select(each => each.Id));
@@ -64,7 +66,7 @@ internal sealed class ReprobeTracker(ManagerView view)
     {
         if (ReferenceEquals(state, _stateOfCurrentRound)) return;
         RecordUnmanaged(state);
-        // Some recorded node is no longer in it.
+        // A maintenance has ended if some recorded node is missing from the nodes that are under maintenance now.
         var hasMaintenanceEnded = !state.Maintenance.Contains(RecordedMaintenanceNodes);
         var isManagedAgain = hasMaintenanceEnded
             || view.Configuration.Groups.Any(each => _unmanagedGroups.Contains(each.Id) && state.IsManaged(each));
@@ -90,6 +92,7 @@ internal sealed class ReprobeTracker(ManagerView view)
     /// <summary>Handles a member's acknowledgement. Returns true if it was the last one.</summary>
     public bool OnProbesBegun(NodeId from, ProbesBegun begun)
     {
+        // Ignore an answer unless it is for this coordinator's current view and round.
         if (!view.IsReportToThisHead(from, begun.View) || begun.Round != _round || !IsInProgress) return false;
         _awaitedMembers -= from;
         if (IsInProgress) return false;

@@ -13,6 +13,7 @@ internal sealed class ResendTimer(ManagerView view)
 
     public bool IsArmed { get; private set; }
 
+    /// <summary>Starts the timer, which expires after one token, unless it runs already for the current view.</summary>
     public void Arm(Effects effects)
     {
         if (view.Current is not { } current || (IsArmed && _armedForView == current.Id)) return;
@@ -22,8 +23,8 @@ internal sealed class ResendTimer(ManagerView view)
         effects.After(view.Configuration.Timing.Token, new AskAgainDue(current.Id));
     }
 
-    /// <summary>Handles the timer.</summary>
-    /// <returns>The view that this node heads; null if the timer belongs to another view.</returns>
+    /// <summary>Handles the expiry of the timer.</summary>
+    /// <returns>The current view, if the timer belongs to it and this node still heads it; otherwise null.</returns>
     public View? OnDue(AskAgainDue due)
     {
         if (due.View != _armedForView) return null;

@@ -18,7 +18,7 @@ public sealed record HistoryWanted : Event;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ResourceHistory
 {
-    /// <summary>The key of <see cref="Topics.Resources"/> in the replicated state.</summary>
+    /// <summary>The key in the replicated state to which the history is published, as events of a topic.</summary>
     public static string Key { get; } = Topics.KeyOf(Topics.Resources);
 
     private const int MaxReasonLength = 300;
@@ -34,7 +34,8 @@ public sealed class ResourceHistory
     {
         // Expect and Monitor are steps of a live migration that change no resource, so they are not listed.
         if (action.Action is AgentAction.Expect or AgentAction.Monitor) return;
-        if (_pendingLines.Count == Topics.MaxEvents) return; // The batch is full, so the line is dropped.
+        // Drop the line if the batch is full. The topic's limit on events also serves as the limit on queued lines.
+        if (_pendingLines.Count == Topics.MaxEvents) return;
         if (_pendingLines.Count == 0) effects.After(BatchInterval, new HistoryDue());
         var reason = plan.Explanations.Explain(action);
         var shortReason = reason.Length > MaxReasonLength ? reason[..MaxReasonLength] + "..." : reason;

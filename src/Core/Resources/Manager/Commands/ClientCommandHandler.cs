@@ -3,8 +3,9 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Validates the commands of clients, and resolves their names. A command about all instances of a unique clone or a
-/// bundle becomes a "batch" with one command for each instance. The client gets one answer for the whole batch.
+/// Validates the operator commands that clients send, and resolves the node and resource names in them. A command about
+/// all instances of a unique clone or a bundle becomes a "batch" with one command for each instance. The client gets
+/// one answer for the whole batch.
 /// </summary>
 /// <remarks>
 /// In requests and commands, the subject is the id of the resource or group, <c>Patience</c> is the timeout,
@@ -18,7 +19,7 @@ internal sealed class ClientCommandHandler(ManagerView view, Action<OperatorComm
 
     private const string InvalidTimeoutMessage = "no answer can take so long";
 
-    // Each batch has a waiting command, so there are at most OperatorCommand.MaxWaiting batches.
+    // Each batch has at least one unanswered command, so there are at most OperatorCommand.MaxWaiting batches.
     private readonly List<Batch> _batches = [];
 
     /// <summary>Validates a client's command, and submits it, begins a batch for it, or refuses it.</summary>
@@ -36,11 +37,13 @@ internal sealed class ClientCommandHandler(ManagerView view, Action<OperatorComm
         var isBatch = !isValidSubject && mayBeExpanded && !kind.IsSwitchover;
         var instances =
             new Queue<string>(isBatch ? CommandSubjectResolver.ExpandInstances(kind, request.Subject, cluster) : []);
+
         string? notFoundReason = null;
         if (node is null) notFoundReason = $"there is no node '{request.Node}'";
         else if (!isValidSubject && instances.Count == 0)
             notFoundReason = CommandSubjectResolver.DescribeNotFound(kind, request.Subject, cluster);
-        if ((notFoundReason ?? FindValidationError(request, kind)) is { } refusal)
+        var refusal = notFoundReason ?? FindValidationError(request, kind);
+        if (refusal is not null)
         {
             effects.Answer(
                 request.Call,
@@ -50,9 +53,12 @@ internal sealed class ClientCommandHandler(ManagerView view, Action<OperatorComm
 
         // The lifetime of a move or ban in seconds, rounded up; zero for none.
         var lifetimeSeconds = (request.Lifetime.Ticks + TimeSpan.TicksPerSecond - 1) / TimeSpan.TicksPerSecond;
+
         // A "checked" move is refused or withdrawn unless the group then runs as intended. Every move is checked unless
-        // it is forced. request.IsMove marks a ban that stands for a move away from a node, and is checked as well.
-        var isCheckedMove = request is { Action: OperatorAction.Move, IsForced: false } || (request.IsMove && !isBatch);
+        // it is forced. A move away from a node arrives as a ban with IsMove set, and is checked as well.
+        var isUnforcedMove = request is { Action: OperatorAction.Move, IsForced: false };
+        var isMoveAway = request.IsMove && !isBatch;
+        var isCheckedMove = isUnforcedMove || isMoveAway;
         var command = new OperatorCommand(request.Action, node ?? view.Self, subject)
         {
             Subject = request.Subject,

@@ -6,7 +6,8 @@ namespace Ocf.Resources;
 internal static class CommandSubjectResolver
 {
     /// <summary>
-    /// Returns the index of the resource or group; -1 if the id names no subject of the required kind.
+    /// Returns the index of the resource or group; -1 if the id names no subject of the required kind. A command about
+    /// a node has no such id, so its index is always zero.
     /// </summary>
     public static int FindIndex(OperatorActionKind kind, string id, ClusterConfiguration cluster) => kind.Subject switch
     {
@@ -15,6 +16,9 @@ internal static class CommandSubjectResolver
         _ => cluster.FindGroup(id),
     };
 
+    /// <summary>
+    /// Whether the id names a subject of the required kind, or another kind of subject that this command also accepts.
+    /// </summary>
     public static bool IsValidSubject(OperatorActionKind kind, string id, ClusterConfiguration cluster) =>
         FindIndex(kind, id, cluster) >= 0 || kind.AcceptsAsOtherSubject(id, cluster);
 

@@ -6,14 +6,19 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Stores the <see cref="OperatorState"/> as entries of the replicated state: one for each group, and a head entry with
-/// the rest, including the state's version. Only the coordinator writes these entries, so it knows their future values
-/// without reading them back.
+/// Stores the <see cref="OperatorState"/> in the replicated log, and reads it back. The operator state is the lasting
+/// effect of operators' commands, such as standby or move. The log's events call these commands "decisions".
 /// </summary>
 /// <remarks>
-/// A third kind of entry holds a <see cref="Regrouping"/>: the ids that a configuration change renames or moves between
-/// groups. The node that commits the change adds that entry. The coordinator removes it once the operator state has
-/// been adapted to the new ids. In the order of their keys, the regroupings come first, then the groups, then the head.
+/// There are three kinds of entry. In the order of their keys:
+/// <list type="number">
+/// <item>A <see cref="Regrouping"/> lists the ids that a configuration change renames or moves between resource groups.
+/// The node that commits the change adds the entry. The coordinator removes the entry once the operator state has been
+/// adapted to the new ids.</item>
+/// <item>A group entry holds the commands for one resource group (<c>Overrides</c>), and their lifetimes.</item>
+/// <item>The head entry holds the rest of the operator state, including its version.</item>
+/// </list>
+/// Only the coordinator writes the group and head entries, so it knows their future values without reading them back.
 /// </remarks>
 internal sealed class DecisionLog(ManagerView view)
 {
@@ -58,7 +63,8 @@ internal sealed class DecisionLog(ManagerView view)
     public void OnLogged(DecisionsLogged logged)
     {
         // The log reports that it has caught up in the current view only after RequestCatchUp.
-        Invariant.That(logged.WholeIn == default || logged.WholeIn != view.Id || _hasRequestedCatchUp);
+        var isCaughtUpInThisView = logged.WholeIn != default && logged.WholeIn == view.Id;
+        Invariant.That(!isCaughtUpInThisView || _hasRequestedCatchUp);
         _lastLogReport = logged;
         IsResponsePending = false;
         State = ReadState(logged);
@@ -76,7 +82,7 @@ internal sealed class DecisionLog(ManagerView view)
                 .Select(each => DecodePayload(each).Unpack<OperatorState>())];
         // Every entry except the head holds the overrides of exactly one group.
         Invariant.That(parts.Count(part => part.Overrides.Count != 1) <= 1);
-        // The head entry sorts last.
+        // The head entry sorts last. Without a head entry, no operator state has been stored.
         if (logged.Entries is not [.., { Key: HeadKey }]) return null;
         return parts[^1] with
         {
@@ -122,21 +128,31 @@ internal sealed class DecisionLog(ManagerView view)
         }
 
         StateAction[] changedEntries = [.. writes];
-        // Every change gives the state a new version, so the last write is that of the head.
+        // Either nothing has changed, or the last write is the head, because every change makes a new version.
         Invariant.That(changedEntries is [.., { Key: HeadKey }] || changedEntries.Length + previousEntries.Count == 0);
-        IsResponsePending |= changedEntries.Length > 0;
-        var removals = previousEntries.Keys.Select(key => new StateAction(StateActionKind.Remove, key));
-        // Remove the regroupings that the state has applied, which are those up to the revision state.Followed. They
-        // sort first among the entries, so Zip pairs each entry (First) with its decoded regrouping (Second).
-        var appliedRegroupings = _lastLogReport.Entries.Zip(Regroupings)
-            .Where(each => changedEntries.Length > 0 && each.Second.Revision <= state.Followed)
-            .Select(each => new StateAction(StateActionKind.Remove, each.First.Key));
-        // The order is: group writes, group removals, the head, the regroupings. A crash may cut the log after any
-        // command, so a renamed group's new entry must be written before its old one is removed.
-        var allActions =
-            changedEntries.SkipLast(1).Concat(removals).Concat(changedEntries.TakeLast(1)).Concat(appliedRegroupings);
+        var hasChanges = changedEntries.Length > 0;
+        IsResponsePending |= hasChanges;
+        var groupWrites = changedEntries.SkipLast(1);
+        var groupRemovals = previousEntries.Keys.Select(key => new StateAction(StateActionKind.Remove, key));
+        var headWrite = changedEntries.TakeLast(1);
+        var regroupingRemovals = hasChanges ? BuildRemovalsOfAppliedRegroupings(state) : [];
+
+        // The order matters, because a crash may cut the log after any command. For example, a renamed group's new
+        // entry must be written before its old entry is removed.
+        var allActions = groupWrites.Concat(groupRemovals).Concat(headWrite).Concat(regroupingRemovals);
+        // OnlyIn restricts each command to the current view.
         foreach (var actions in allActions.Chunk(MaxEntriesPerCommand))
             effects.Raise(new ComponentCommand(StateCommand.Of(actions)) { OnlyIn = view.Id });
+    }
+
+    /// <summary>Returns a removal for each regrouping to which the operator state has been adapted.</summary>
+    private IEnumerable<StateAction> BuildRemovalsOfAppliedRegroupings(OperatorState state)
+    {
+        var lastAppliedRevision = state.Followed;
+        // Regroupings sort first among the entries, so Zip pairs each such entry with its decoded regrouping.
+        return _lastLogReport.Entries.Zip(Regroupings, (entry, regrouping) => (entry.Key, regrouping.Revision))
+            .Where(each => each.Revision <= lastAppliedRevision)
+            .Select(each => new StateAction(StateActionKind.Remove, each.Key));
     }
 
     private static bool IsRegrouping(ClusterEntry entry) =>

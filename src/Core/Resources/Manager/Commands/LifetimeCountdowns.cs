@@ -7,6 +7,10 @@ namespace Ocf.Resources;
 /// received a command and of the one that expires it may differ. A node learns the remaining time only after it was
 /// written, so no lifetime ends early.
 /// </summary>
+/// <remarks>
+/// An operator may limit a move or a ban of a resource to a "lifetime", such as ten minutes. The operator state stores
+/// its remaining time, which is rewritten from time to time, so that a restarted node can resume the countdown.
+/// </remarks>
 internal sealed class LifetimeCountdowns
 {
     /// <summary>

@@ -11,7 +11,11 @@ namespace Ocf.Resources;
 /// request, such as a restart or a cleanup, is sent to the members instead. The steps are:
 /// 1. <see cref="TryAccept"/> recognises repetitions, and executes a new command.
 /// 2. <see cref="OnReport"/> notes which members have applied a member request.
-/// 3. <see cref="ConfirmDurable"/> stores its idempotency key (<c>Once</c>, empty for none), and confirms the command.
+/// 3. <see cref="ConfirmDurable"/> stores the command's idempotency key, and confirms the command.
+/// <para>
+/// The idempotency key, or "key" for short, stays the same when a client submits a command again. A request carries it
+/// in the field <c>Once</c>, which is empty if the command has no key.
+/// </para>
 /// <para>
 /// The key of a member request is stored only after the members have applied the request. If the key were stored first
 /// and the coordinator crashed, the next coordinator would find the key, and confirm a command that no node has run.
@@ -41,6 +45,7 @@ internal sealed class OperatorCommandExecutor(
     // The number of the last request sent to the members in this view. Their reports echo the last that they applied.
     private ulong _lastRequestNumber;
 
+    /// <summary>Forgets all commands and waiting nodes, which are valid for one view only.</summary>
     public void Clear()
     {
         _unconfirmed.Clear();
@@ -75,18 +80,22 @@ internal sealed class OperatorCommandExecutor(
     {
         Invariant.That(request.Action != OperatorAction.Leave);
         changesState = false;
-        // Ignore a late request from another view. It has been resent in this one, and might undo later commands.
+        // Ignore a late request from another view. It has been resent in this one, and might undo later commands. The
+        // "head" is the oldest member of a view, and is the coordinator if that view may act.
         if (view.Current is null || !view.IsCoordinator || !view.IsReportToThisHead(from, request.View)) return false;
         // Before every member has reported, a newer state than ours may be known to one of them.
         if (!reports.AreComplete || _unconfirmed.Count == MaxUnconfirmed) return false;
         // The sender's preceding command (After) has not been accepted yet. Both will be resent, in order.
         if (request.After > _acceptedUpTo[from.Index]) return false;
-        // A command can be a repetition in two ways. Its node has resent it, with the same id, so it is not new. Or its
-        // client has submitted it again, with a new id and the same key, so it is a duplicate.
+
+        // A command can be a repetition in two ways:
+        // - Its node has resent it, with the same id.
+        // - Its client has submitted it again, with a new id but the same key.
         var isNew = request.Id > _acceptedUpTo[from.Index];
         var original = request.Once == "" ? null : _unconfirmed.Find(each => each.IdempotencyKey == request.Once);
         var hasKnownKey = original is not null || decisions.HasAcceptedKey(request.Once);
-        // Old keys are evicted. If this one may have been, the command might run twice, so its outcome is unknown.
+        // The operator state evicts old keys. If this key may have been evicted, executing the command might run it
+        // twice. Answer instead that its outcome is unknown.
         if (!hasKnownKey && decisions.State.MayHaveLostKeyOf(request))
         {
             if (isNew) _acceptedUpTo[from.Index] = request.Id;
@@ -102,16 +111,23 @@ internal sealed class OperatorCommandExecutor(
         if (shouldExecute && !decisions.State.HasRoomFor(request.Action, request.Node, request.Subject, request.Until))
             return false;
         if (isNew) _acceptedUpTo[from.Index] = request.Id;
+
         // A move that is refused, or is already in effect, is not executed. Its outcome is sent reliably, so the
         // outcome arrives before the confirmation that a resent copy of the request would get.
         if (shouldExecute && request.IsMove && checkMove(request, effects) is { } moveOutcome)
+        {
             effects.Send(from, new MoveOutcome(view.Id, request.Id, moveOutcome));
-        else changesState = Execute(from, request, shouldExecute, original, effects);
+            return true;
+        }
+
+        changesState = Execute(from, request, shouldExecute, original, effects);
         return true;
     }
 
-    /// <summary>Executes a command if it is new, and queues it for confirmation.</summary>
-    /// <param name="original">An unconfirmed command with the same key.</param>
+    /// <summary>
+    /// Executes a command unless it is a repetition, and queues it for confirmation in either case.
+    /// <paramref name="original"/> is an unconfirmed command with the same key, or null.
+    /// </summary>
     /// <returns>Whether the command has changed the operator state.</returns>
     private bool Execute(
         NodeId from, OperatorRequest request, bool shouldExecute, UnconfirmedCommand? original, Effects effects)
@@ -123,14 +139,7 @@ internal sealed class OperatorCommandExecutor(
         if (shouldExecute)
         {
             if (isDecision) decisions.ApplyCommand(request, effects);
-            foreach (var each in resources)
-            {
-                // At earlier protocol levels, requests are not numbered.
-                var isUnnumbered = view.Current?.Level < FeatureLevel.CommandKeys;
-                if (!isUnnumbered) _lastRequestNumber++;
-                var number = isUnnumbered ? 0 : _lastRequestNumber;
-                effects.Send(view.Members, BuildMemberRequest(request, each.Id, number));
-            }
+            SendMemberRequests();
             if (request.Once != "") effects.Raise(new OrderTaken(request.Once, view.Id.Packed));
         }
 
@@ -153,6 +162,19 @@ internal sealed class OperatorCommandExecutor(
         });
         Invariant.That(_unconfirmed.Count <= MaxUnconfirmed && request.Id <= _acceptedUpTo[from.Index]);
         return changesState;
+
+        // Sends the members one request for each resource on which the command acts.
+        void SendMemberRequests()
+        {
+            foreach (var each in resources)
+            {
+                // At earlier protocol levels, requests are not numbered.
+                var isUnnumbered = view.Current?.Level < FeatureLevel.CommandKeys;
+                if (!isUnnumbered) _lastRequestNumber++;
+                var number = isUnnumbered ? 0 : _lastRequestNumber;
+                effects.Send(view.Members, BuildMemberRequest(request, each.Id, number));
+            }
+        }
 
         // Returns the members that must report that they have applied the command.
         NodeSet FindMembersToAwait() => request.Action switch
@@ -179,7 +201,8 @@ internal sealed class OperatorCommandExecutor(
     /// <summary>Whether a member's status shows that the requested action has taken effect there.</summary>
     private static bool HasTakenEffect(OperatorAction action, in ResourceStatus status) => action switch
     {
-        // The node has marked the instance for recovery (Demands), or the instance no longer runs.
+        // The node has marked the instance for recovery, so that Demands names a recovery action, or the instance no
+        // longer runs.
         OperatorAction.Restart => status.Demands != OnFail.Ignore || !status.State.IsRunning(),
         OperatorAction.Reload => true, // A node reports nothing about the resource until the reload has ended.
         _ => status.FailCount == 0, // A cleanup or a refresh.

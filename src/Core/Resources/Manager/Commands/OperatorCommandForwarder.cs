@@ -9,15 +9,15 @@ namespace Ocf.Resources;
 /// decision, or when it times out.
 /// </summary>
 /// <remarks>
-/// <para>
-/// A command is first sent, and then "confirmed", which means that no crash can undo it. It then waits for one of three
-/// things. A leave waits until its node is off. A "checked move", which the coordinator withdraws unless the group then
-/// runs as intended, waits for its outcome. Any other command waits until the cluster has settled. In a command,
-/// <c>Once</c> is the idempotency key (empty for none), and <c>Patience</c> is the timeout.
-/// </para>
-/// This folder takes an operator's command from a client to a stored decision. <c>ClientCommandHandler</c> validates
-/// it, <c>OperatorCommandForwarder</c> forwards it, and <c>OperatorCommandExecutor</c> executes it on the coordinator.
-/// <c>OperatorDecisions</c> holds the result, which <c>DecisionLog</c> writes to the replicated state.
+/// <c>ClientCommandHandler</c> validates a client's command, and hands it to this class. Then:
+/// <list type="number">
+/// <item>The command is sent to the coordinator, which stores its result (the "decision") in the replicated state. A
+/// leave, which makes a node leave the cluster, is sent to that node instead.</item>
+/// <item>The receiver "confirms" the command, which means that no crash can undo it.</item>
+/// <item>The command waits for its effect. A leave waits until its node is off. A "checked move", which the coordinator
+/// withdraws unless the group then runs as intended, waits for its outcome. Any other command waits until the cluster
+/// has "settled", which means that the coordinator has nothing left to do.</item>
+/// </list>
 /// </remarks>
 internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisions decisions)
 {
@@ -36,7 +36,8 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
     public int Count => _waiting.Count;
 
     /// <summary>
-    /// Whether a client is stopping the cluster, and the outcome for some other node is still unknown.
+    /// Whether a client is stopping the cluster, and the outcome for some other node is still unknown: that node is
+    /// still a member, or fencing has not yet reported which of the absent nodes are off.
     /// </summary>
     public bool IsAwaitingOtherNodes => _waiting.Exists(each => each.Command is { StopsCluster: true, Node: var node }
         && node != view.Self && (view.Members.Contains(node) || !view.AbsentNodes.IsReported));
@@ -96,9 +97,10 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
         var waiting = new WaitingCommand(_lastRequestId, command, subject) { IsConfirmed = command.IsWaitOnly };
         _waiting.Add(waiting);
         Invariant.That(_waiting.Count <= OperatorCommand.MaxWaiting);
-        effects.After(command.Patience, new CommandOverdue(waiting.Id));
-        // A wait-only command has no action to send. The overload for all commands asks the coordinator to report when
-        // the cluster has settled, which is what this command waits for.
+        var timeout = command.Patience;
+        effects.After(timeout, new CommandOverdue(waiting.Id));
+        // A wait-only command has no action to send, and only waits for the cluster to settle. Forwarding all commands
+        // includes asking the coordinator to report that.
         if (command.IsWaitOnly) Forward(effects);
         else Forward(waiting, effects);
         ArmResendTimer(effects);
@@ -202,6 +204,7 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
     {
         foreach (var waiting in _waiting.ToArray())
         {
+            // A confirmed lock makes its node leave too, and keeps it out until it is unlocked.
             var endsMembership =
                 waiting.IsLeave || waiting is { IsConfirmed: true, Command.Action: OperatorAction.Lock };
             if (endsMembership && waiting.Command.Node == view.Self)
@@ -276,15 +279,17 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
     /// <summary>Sends a command to the coordinator, or ends it if the cluster's protocol level is too low.</summary>
     private void ForwardUnconfirmed(WaitingCommand waiting, Effects effects)
     {
+        var hasIdempotencyKey = waiting.Command.Once != "";
         if (view.Current?.Level < GetRequiredLevel(waiting))
             GiveUp(waiting, TooNewMessage, effects);
         else if (waiting.Command.IsRetry && view.Current?.Level < FeatureLevel.CommandRetries)
             Complete(
                 waiting, OperatorOutcome.Unknown, "a member runs an earlier release, which might repeat it", effects);
-        else if (waiting.Command.Once == "" || view.Current is { Level: >= FeatureLevel.CommandKeys })
+        else if (!hasIdempotencyKey || view.Current is { Level: >= FeatureLevel.CommandKeys })
             Send(view.Coordinator, waiting, effects);
-        else Complete(
-            waiting, OperatorOutcome.TakesNoKey, "a member runs an earlier release, which keeps no keys", effects);
+        else
+            Complete(
+                waiting, OperatorOutcome.TakesNoKey, "a member runs an earlier release, which keeps no keys", effects);
     }
 
     /// <summary>
@@ -302,6 +307,7 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
     private string GetSubjectId(OperatorCommand command) => OperatorActionKind.Of(command.Action).Subject switch
     {
         OperatorSubject.Node => null,
+        // A command names its subject either by id, or by an index (Resource) into the resources or the groups.
         _ when command.Subject is not null => command.Subject,
         OperatorSubject.Resource => view.Configuration.Resources.ElementAtOrDefault(command.Resource)?.Id,
         _ => view.Configuration.Groups.ElementAtOrDefault(command.Resource)?.Id,
@@ -342,7 +348,8 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
         waiting.IsCheckedMove = OperatorActionKind.Of(command.Action).IsSwitchover
             || (command.IsMove && view.Current?.Level >= FeatureLevel.CheckedMoves);
         // State.Taken lists the idempotency keys that the cluster has accepted, the oldest first.
-        if (command.Once != "")
+        var idempotencyKey = command.Once;
+        if (idempotencyKey != "")
             waiting.NewestKeyAtFirstSend ??= decisions.State.Taken is [.., var newest] ? newest : "";
         // A coordinator would never answer a command that needs a subject and has none.
         Invariant.That(subject != "" || OperatorActionKind.Of(command.Action).Subject == OperatorSubject.Node);
@@ -356,11 +363,12 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
         // When resending in a later view, name the key that was the newest at the first send. The cluster evicts keys
         // oldest first, so a coordinator that still has that key cannot have evicted this command's own key.
         var newestEarlierKey = waiting.FirstSentIn == view.Id ? null : waiting.NewestKeyAtFirstSend;
+        // How many seconds a move or ban lasts. With zero, the end date (Until) applies instead.
         var lifetime = view.Current?.Level >= FeatureLevel.Countdowns ? command.Lifetime : 0;
         effects.Send(to, new OperatorRequest(
-            view.Id, waiting.Id, command.Action, command.Node, subject, precedingId, command.Once, command.Until,
-            mayBeVetoed,
-            leaveSeconds, command.IsRetry, newestEarlierKey, lifetime, waiting.IsCheckedMove, command.StopsCluster));
+            view.Id, waiting.Id, command.Action, command.Node, subject, precedingId, idempotencyKey, command.Until,
+            mayBeVetoed, leaveSeconds, command.IsRetry, newestEarlierKey, lifetime, waiting.IsCheckedMove,
+            command.StopsCluster));
     }
 
     /// <summary>

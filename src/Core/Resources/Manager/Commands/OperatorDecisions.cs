@@ -10,14 +10,17 @@ namespace Ocf.Resources;
 /// replicated state (<see cref="DecisionLog"/>), and only the coordinator changes them.
 /// </summary>
 /// <remarks>
-/// <see cref="State"/> is normally the state in this node's log. It runs ahead of the log when this node has just made
-/// a decision, or has received a newer state from another node. States are ordered by their version, which consists of
-/// the epoch of the view that made the last change, and a counter. The "record" is a plain copy on this node's disk,
-/// used where there is no log. The "head" of a view is its oldest member, which coordinates if the view has quorum.
-/// <para>
-/// The log may have no leader for a long time. Until its own log has caught up, a coordinator uses the newest copy in
-/// its members' reports, because one of them has whatever was confirmed in an earlier view.
-/// </para>
+/// A decision travels as follows:
+/// <list type="number">
+/// <item>The coordinator makes a new <see cref="State"/> (<see cref="Decide"/>), which is then ahead of the log.</item>
+/// <item><see cref="Replicate"/> writes that state to the log, and each node gets it in <see cref="OnLogged"/>.</item>
+/// <item>In a new view, the members report their states to the "head": the oldest member, which coordinates if the view
+/// has quorum. The log may have no leader for a long time. Until its own log has caught up, the head uses the newest
+/// reported state, because some member has whatever was confirmed in an earlier view.</item>
+/// </list>
+/// States are ordered by their version: the packed id of the view that made the last change (<c>Epoch</c>), and a
+/// counter (<c>Change</c>). Remote nodes, and all nodes at protocol level 1, have no log. They keep the state in a
+/// "record" on their own disk.
 /// </remarks>
 internal sealed class OperatorDecisions
 {
@@ -38,7 +41,7 @@ internal sealed class OperatorDecisions
     // This node has changed the state in this view, so the log cannot hold anything newer.
     private bool _hasDecidedInThisView;
 
-    // What the executor was last sent about unmanaged groups and maintenance.
+    // The last report to the executor (which runs the agents) about unmanaged groups and maintenance.
     private CareChanged _managementState;
 
     // The tables by group index that RebuildGroupTables derives from the state.
@@ -106,6 +109,7 @@ internal sealed class OperatorDecisions
     /// <summary>Whether the log has caught up and holds a state, so that no member's copy can be newer.</summary>
     private bool IsLogAuthoritative => _log is { IsCaughtUp: true, State: not null };
 
+    /// <summary>Loads the state from this node's record when the node starts.</summary>
     public void Restore(IReadOnlyList<Record> records, Effects effects)
     {
         Invariant.That(_view.Current is null);
@@ -144,13 +148,16 @@ internal sealed class OperatorDecisions
     public void OnLogged(DecisionsLogged logged, Effects effects)
     {
         _log.OnLogged(logged);
-        // Else the next write would undo a decision.
+        // The log cannot be ahead of this node's own decision. If it were, the next write would undo a decision.
         Invariant.That(!_hasDecidedInThisView || !StoredState.IsNewerThan(State));
-        Invariant.That(!IsRemote || logged.IsAgreed); // No leader could undo a remote node's record.
+        // A remote node is sent only agreed states, because no later leader could undo what is in its record.
+        Invariant.That(!IsRemote || logged.IsAgreed);
         if (IsRemote && StoredState != _recordedState) WriteRecord(StoredState, effects);
+
         // A member acknowledges a stored state to the head only if that state makes something unmanaged.
         if (_view is { IsHead: false, Current: { } view } && OperatorStateAckTracker.HasUnmanagedParts(StoredState))
             effects.Send(view.Coordinator, new OperatorStateKept(view.Id, StoredState.Epoch, StoredState.Change));
+
         // Keep the current state if this node has decided it. A received state is kept only while it is newer than the
         // stored one, and the log may still lack it.
         _isAheadOfLog =
@@ -200,6 +207,7 @@ internal sealed class OperatorDecisions
     public void ApplyCommand(OperatorRequest request, Effects effects)
     {
         var next = State.After(_view.Id.Packed, request);
+        // Drop the decisions about deleted resources. PruneOrNull returns null if there are none.
         Decide(next.PruneOrNull(_view.Configuration) ?? next, effects);
     }
 
@@ -239,15 +247,16 @@ internal sealed class OperatorDecisions
     /// present, the method asks the log to catch up, and returns false until it has.
     /// </summary>
     /// <param name="mayCountAsOff">
-    /// This node has almost finished leaving. Its peer may then confirm commands alone, even in a pair without fencing
-    /// (scenario <c>a-half-that-has-left-repeats-no-command</c>).
+    /// True if this node has almost finished leaving, so that its peer may already treat it as off. The peer may then
+    /// confirm commands alone, even without fencing (scenario <c>a-half-that-has-left-repeats-no-command</c>).
     /// </param>
     public bool TryEnsureAllKeysKnown(bool mayCountAsOff, Effects effects)
     {
         var cluster = _view.Configuration;
-        var mayLackKeys = PairRules.MayPeerHaveRunAlone(cluster)
-            ? cluster.Properties.FencingEnabled || mayCountAsOff
-            : Electorate.IsNeededBy(cluster);
+        // The peer in a pair can confirm commands alone only if it can fence this node, or treats it as off.
+        var isPair = PairRules.MayPeerHaveRunAlone(cluster);
+        var hasSpecialQuorumRules = !isPair && Electorate.IsNeededBy(cluster);
+        var mayLackKeys = isPair ? cluster.Properties.FencingEnabled || mayCountAsOff : hasSpecialQuorumRules;
         if (!mayLackKeys || _acknowledgements.IsProtocolLevelOne) return true;
         var areAllNodesPresent = _view.Members.Contains(cluster.MemberNodes);
         if (areAllNodesPresent) return true;
@@ -255,7 +264,7 @@ internal sealed class OperatorDecisions
         return _log.IsCaughtUp;
     }
 
-    /// <summary>Whether a command with this idempotency key has been accepted before.</summary>
+    /// <summary>Whether the state lists this idempotency key as accepted, or this node has executed it.</summary>
     public bool HasAcceptedKey(string idempotencyKey) =>
         State.Taken.Contains(idempotencyKey) || _executedKeys.Contains(idempotencyKey);
 
@@ -314,16 +323,30 @@ internal sealed class OperatorDecisions
     public bool Replicate(Effects effects)
     {
         Invariant.That(_view.IsHead);
-        if (_view.IsCoordinator && State.Epoch > 0 && State.PruneOrNull(_view.Configuration) is { } pruned)
-            Decide(pruned.WithNextVersion(_view.Id.Packed, idempotencyKey: ""), effects);
-        // Followed is the last configuration revision whose renames a state includes. ApplyRegroupings changes the
-        // state without giving it a new version. Give it a new version now, or the state would never be written.
-        else if (_view.IsCoordinator && State.Followed > StoredState.Followed && !State.IsNewerThan(StoredState))
-            Decide(State.WithNextVersion(_view.Id.Packed, idempotencyKey: ""), effects);
+        if (_view.IsCoordinator) DecidePendingCleanup(effects);
+
         if (_acknowledgements.IsProtocolLevelOne)
             effects.Send(LaggingMembers, new OperatorStateChosen(_view.Id, State));
-        else if (_view.IsCoordinator && State.IsNewerThan(_log.State ?? OperatorState.Initial)) WriteToLog(effects);
+        else if (_view.IsCoordinator && State.IsNewerThan(_log.State ?? OperatorState.Initial))
+            WriteToLog(effects);
         return !LaggingMembers.IsEmpty;
+    }
+
+    /// <summary>Makes a new version of the state if a configuration change has deleted or renamed resources.</summary>
+    private void DecidePendingCleanup(Effects effects)
+    {
+        var hasAnyDecision = State.Epoch > 0;
+        if (hasAnyDecision && State.PruneOrNull(_view.Configuration) is { } pruned)
+        {
+            Decide(pruned.WithNextVersion(_view.Id.Packed, idempotencyKey: ""), effects);
+            return;
+        }
+
+        // ApplyRegroupings renames groups in the state without giving it a new version, so the renames would never be
+        // written. Followed is the last configuration revision whose renames a state includes.
+        var hasUnstoredRenames = State.Followed > StoredState.Followed;
+        if (hasUnstoredRenames && !State.IsNewerThan(StoredState))
+            Decide(State.WithNextVersion(_view.Id.Packed, idempotencyKey: ""), effects);
     }
 
     /// <summary>
@@ -432,7 +455,8 @@ internal sealed class OperatorDecisions
             _enabledMembers[group.Index] = State.CountEnabledMembers(group);
             _isManaged[group.Index] = State.IsManaged(group);
             _preferredNodes[group.Index] = State.PreferredNode(group);
-            _bannedNodes[group.Index] = State.WordOn(group.Id).Banned;
+            var groupOverride = State.WordOn(group.Id);
+            _bannedNodes[group.Index] = groupOverride.Banned;
         }
     }
 }

@@ -24,11 +24,21 @@ public sealed partial record OperatorStateKept(ViewId View, ulong Epoch, ulong C
 }
 
 /// <summary>
-/// Tracks which members have stored the operator state, for the two cases in which a commit in the log is not enough.
-/// 1. Protocol level 1 has no replicated state, so every member needs an <see cref="OperatorRecord"/> on its own disk.
-/// 2. The state makes something unmanaged, or puts a node under maintenance. A member that did not know this would stop
-/// the affected resources if the operator then disconnected it from the cluster.
+/// Tracks, on the coordinator, which members have stored the operator state. That state holds the lasting effects of
+/// commands, such as maintenance.
 /// </summary>
+/// <remarks>
+/// Normally it is enough to commit the state in the replicated log. In two cases every member must confirm it:
+/// <list type="number">
+/// <item>
+/// Protocol level 1 has no replicated state, so every member needs an <see cref="OperatorRecord"/> on its own disk.
+/// </item>
+/// <item>
+/// The state makes something unmanaged, or puts a node under maintenance. A member that did not know this would stop
+/// the affected resources if the operator then disconnected that member from the cluster.
+/// </item>
+/// </list>
+/// </remarks>
 internal sealed class OperatorStateAckTracker(ManagerView view)
 {
     // By node index, on the coordinator: the version of the state that the member is known to hold.

@@ -7,13 +7,12 @@ namespace Ocf.Resources;
 /// <summary>
 /// A snapshot of the whole cluster's resources, which any member can show to its clients. The coordinator already has
 /// this state. Any other member requests fresh reports from all members, and computes the same plan that the
-/// coordinator computes from them.
+/// coordinator computes from them. In this file, a <c>Situation</c> is the planner's input.
 /// </summary>
 internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
 {
-    // The "head" of a view is the member to which all others report. It is the coordinator if the view has quorum.
-    // These three fields are used only when this node is not the head. They hold the reports that this node has
-    // requested, and what was computed from them.
+    // All members report to the view's "head", which is also the coordinator if the view has quorum. A node that is not
+    // the head uses these three fields for the reports that it has requested, and for what it has computed from them.
     private readonly MemberReports _requestedReports = new(view);
     private Plan? _plan;
     private ActionLimits? _limits;
@@ -33,15 +32,23 @@ internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
     /// <summary>
     /// The coordinator's plan or, on another member that has all reports, the same plan computed locally.
     /// </summary>
-    public Plan Plan =>
-        view.IsHead ? coordinator.Plan : _plan ??= Planner.Make(coordinator.BuildSituation(_requestedReports));
+    public Plan Plan
+    {
+        get
+        {
+            if (view.IsHead) return coordinator.Plan;
+            _plan ??= Planner.Make(coordinator.BuildSituation(_requestedReports));
+            return _plan;
+        }
+    }
 
     /// <summary>The planner's input from whatever this node knows, even if that is incomplete.</summary>
     public Situation PartialSituation => coordinator.BuildSituation(Reports);
 
     /// <summary>
-    /// The planner's input for a dry run; null without quorum, or while a member has not reported. A dry run does not
-    /// wait for the replicated state to catch up, so that state is marked as current unless it is known to be stale.
+    /// The planner's input for a dry run; null without quorum, or while a member has not reported. The planner normally
+    /// waits until the replicated state has caught up. A dry run must not wait, so the state is marked as current
+    /// unless it is known to be stale.
     /// </summary>
     public Situation? CurrentSituation
     {
@@ -84,7 +91,7 @@ internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
             return;
         }
 
-        // A call during a round only repeats the requests to the members that have yet to report.
+        // If reports are being gathered already, keep those that have arrived, and ask only for the missing ones.
         if (!IsGathering)
         {
             _requestedReports.BeginView(view.Current);

@@ -14,13 +14,20 @@ namespace Ocf.Resources;
 /// <remarks>
 /// <para>
 /// The "head" of a view is its oldest member. All members report to it, and it is the coordinator if the view has
-/// quorum. In each view the steps are: <see cref="OnViewBegun"/> requests the reports, <see cref="OnNodeReport"/>
-/// records them, <see cref="MakePlan"/> plans, and <see cref="SendNextActions"/> sends the actions that are due.
+/// quorum. In each view the steps are:
 /// </para>
-/// This folder holds the control loop and the services that read its state. <c>ReportRouter</c> routes the members'
-/// reports to the <c>Coordinator</c>, or to the <c>ClusterOverview</c> that any member shows to clients.
-/// <c>OpenMoveTracker</c> settles accepted moves. <c>SurvivalSurvey</c>, <c>TicketUseReporter</c> and
-/// <c>RemovalForecast</c> run forecasts for the cluster.
+/// <list type="number">
+/// <item><see cref="OnViewBegun"/> requests the members' reports.</item>
+/// <item><see cref="OnMemberReport"/> records a member's report about itself, such as whether it is leaving.
+/// <see cref="OnNodeReport"/> records the member's full list of resource statuses, which may come in parts.</item>
+/// <item><see cref="MakePlan"/> plans, and <see cref="SendNextActions"/> sends the actions that are due.</item>
+/// <item><see cref="OnResourceReport"/> records the new status of one resource, and continues the plan or marks it as
+/// outdated.</item>
+/// </list>
+/// <para>
+/// The "operator state" is the lasting result of operators' commands, such as standby or a ban. The coordinator
+/// replicates it to the members, and confirms a command once the new state is durable.
+/// </para>
 /// </remarks>
 internal sealed class Coordinator
 {
@@ -110,12 +117,16 @@ internal sealed class Coordinator
     /// <summary>The nodes whose daemons have ended and left their resources running.</summary>
     public NodeSet DetachedNodes => _fencing.Detached.Nodes & Configuration.AllNodes;
 
+    /// <summary>Accepts operators' commands, and confirms them once they are durable.</summary>
     public OperatorCommandExecutor Requests { get; }
 
+    /// <summary>Follows the accepted move commands until they are settled.</summary>
     public OpenMoveTracker Moves { get; }
 
+    /// <summary>Evaluates how well this site can serve each ticket, and releases tickets before a shutdown.</summary>
     public TicketUseReporter Tickets { get; }
 
+    /// <summary>Notifies the instances of a clone about actions on that clone.</summary>
     public CloneNotificationRounds CloneNotifications { get; }
 
     public DateRules DateRules { get; }
@@ -123,6 +134,7 @@ internal sealed class Coordinator
     /// <summary>The history of actions; null in the simulator, whose timeline shows more.</summary>
     public ResourceHistory? History { get; set; }
 
+    /// <summary>The locks that pin a group to a node, as <c>shutdown-lock</c> does, or keep it stopped.</summary>
     public PlacementLocks Locks => _attributes.Locks;
 
     public PromotionScores PromotionScores => _attributes.Scores;
@@ -150,8 +162,9 @@ internal sealed class Coordinator
 
     public void OnReconfigured(ClusterConfiguration previous, Reconfigured changed, Effects effects)
     {
-        // Keep the stop order of the last settled configuration. The coordinator carries that order over several
-        // changes. The other nodes never see the cluster settle, so they keep only the order from before this change.
+        // Resources must stop in the order that applied when they started, so the old ordering constraints are kept
+        // until the cluster has settled. The coordinator keeps them through several changes in a row. The other nodes
+        // never see the cluster settle, so they keep only the constraints from just before this change.
         var unsettledOrder = _view.IsCoordinator ? _previousOrder : null;
         _previousOrder = unsettledOrder?.WithConfiguration(Configuration) ?? new PreviousOrder(previous, Configuration);
         RequestAllReportsAgain(previous, effects);
@@ -169,8 +182,8 @@ internal sealed class Coordinator
 
     /// <summary>
     /// Starts over from full reports, as in a new view, because this node or a member has a different configuration.
-    /// The view id stays the same, so it cannot void the actions that are still in transit. Instead, all actions up to
-    /// the last one sent are revoked explicitly.
+    /// A new view would void the actions that are still in transit, because they carry the old view's id. Here the id
+    /// stays the same, so all actions up to the last one sent are revoked explicitly.
     /// </summary>
     private void RequestAllReportsAgain(ClusterConfiguration previous, Effects effects)
     {
@@ -231,10 +244,15 @@ internal sealed class Coordinator
 
         if (!Reports.IsNextPart(from, report)) return;
         for (var i = 0; i < report.Statuses.Count; i++)
-            if (Reports.FindResourceIndex(report, i) is >= 0 and var resource)
-                RecordStatus(from, resource, report.Statuses[i].Status, refused: false);
+        {
+            // The index is negative for a resource that is not in this node's configuration.
+            var resource = Reports.FindResourceIndex(report, i);
+            if (resource >= 0) RecordStatus(from, resource, report.Statuses[i].Status, refused: false);
+        }
+
         var wasComplete = Reports.AreComplete;
-        if (!Reports.RecordPart(from, report)) return;
+        var isLastPart = Reports.RecordPart(from, report);
+        if (!isLastPart) return;
         if (Reports.AreComplete && !wasComplete) ReplicateOperatorState(effects);
         Requests.ConfirmDurable(effects);
         InvalidatePlan();
@@ -287,9 +305,9 @@ internal sealed class Coordinator
 
     public void OnOperatorRequest(NodeId from, OperatorRequest request, Effects effects)
     {
-        // A "fresh" request is for this view, and its idempotency key (Once) is not known yet. If it is a cleanup or a
-        // refresh of a resource with a placement lock, only the lock is released now. The sender then repeats the
-        // request, and the repetition is accepted.
+        // A request is "fresh" if it is for this view, and its idempotency key (Once) has not been accepted before.
+        // A fresh cleanup or refresh of a resource with a placement lock takes two rounds. This round only releases the
+        // lock. The sender gets no confirmation and repeats the request, which is then accepted.
         var isFresh = _view.IsReportToThisHead(from, request.View) && !_decisions.HasAcceptedKey(request.Once);
         if (isFresh && Locks.TryReleaseFor(request, effects)) return;
         if (!Requests.TryAccept(from, request, effects, out var changesState)) return;
@@ -300,6 +318,7 @@ internal sealed class Coordinator
         if (!_decisions.IsBeingLogged) InvalidatePlan();
     }
 
+    /// <summary>Called when a change of the operator state has been written to the replicated log.</summary>
     public void OnLogged(DecisionsLogged logged, Effects effects)
     {
         _decisions.OnLogged(logged, effects);
@@ -315,6 +334,7 @@ internal sealed class Coordinator
         InvalidatePlan();
     }
 
+    /// <summary>Handles a member's request to be notified once the cluster is stable.</summary>
     public void OnSettledWanted(NodeId from, ClusterSettledWanted wanted, Effects effects)
     {
         if (!_view.IsReportToThisHead(from, wanted.View)) return;
@@ -333,6 +353,7 @@ internal sealed class Coordinator
         if (hasChanged) InvalidatePlan();
     }
 
+    /// <summary>Applies the tickets' leases. Returns false if no lease has changed its state.</summary>
     public bool ApplyLeases(TicketLeasesChanged changed) => _attributes.Tickets.Apply(changed);
 
     public void OnReplicatedStateChanged(Event @event)
@@ -356,8 +377,11 @@ internal sealed class Coordinator
     private void MakePlan(Effects effects)
     {
         Tickets.ScheduleSurvey(effects);
+        // AbsentNodes.IsReported means that fencing has reported on the nodes outside the current view.
         if (_view.LastQuorumDecision is { Quorate: true } && _view.AbsentNodes.IsReported)
             _knownOffWithQuorum = Standings.Off;
+
+        // Only the coordinator plans. Any other node withdraws the fencing that it requested as coordinator.
         if (!_view.IsCoordinator || _view.Current is not { } view)
         {
             _membersToFence = NodeSet.Empty;
@@ -383,6 +407,7 @@ internal sealed class Coordinator
         // that replaced them keep running.
         var (unaware, suspected) = _fencing.Members;
         for (var i = 0; i < Configuration.Resources.Count; i++) Reports.Table.FailFencedCopies(i, suspected);
+
         var situation = BuildSituation(Reports) with { Reported = Reports.Reported - unaware };
         Planner.Make(situation, Plan);
         _lastTargets.Record(situation, Plan);
@@ -427,9 +452,9 @@ internal sealed class Coordinator
     private bool TrySettleOrphans(Effects effects)
     {
         if (Plan.Scheduled is null) return false;
-        // BuildSituation treats a node whose maintenance has ended as still in maintenance until the probes have begun.
-        // Use the operator's actual setting here, so that its orphans hold back the steps that wait for them at once.
-        // The orphans themselves are stopped only after the probes.
+        // When a node's maintenance has ended, BuildSituation still lists the node as in maintenance until the probes
+        // have begun. Use the operator's actual setting here, so that steps which must wait for an orphan on that node
+        // are held back at once. The orphans themselves are stopped only after the probes.
         var orphanPlanner =
             new OrphanStopPlanner(BuildSituation(Reports) with { Maintenance = _decisions.State.Maintenance }, Plan);
         orphanPlanner.ExplainBlockedStops();
@@ -489,10 +514,11 @@ internal sealed class Coordinator
     };
 
     /// <summary>
-    /// Returns the known-off nodes that the plan may rely on. Only a quorum knows whether a node has run again since it
-    /// was off. So a partition that acts without the votes for one, by <c>no-quorum-policy</c>, trusts only recent
-    /// facts: that a node is off which a member has seen since it started, or which was off when this node last had
-    /// quorum (scenario <c>a-restarted-minority-does-not-take-the-others-for-off</c>).
+    /// Returns the known-off nodes that the plan may rely on. A node that was off may have started again since, and
+    /// only a partition with a quorum of votes would know that. So a partition that acts without those votes, by
+    /// <c>no-quorum-policy</c>, trusts that a node is off in only two cases: a member has seen the node since that
+    /// member started, or the node was off when this node last had quorum. See scenario
+    /// <c>a-restarted-minority-does-not-take-the-others-for-off</c>.
     /// </summary>
     private NodeSet GetTrustedKnownOff(MemberReports reports)
     {

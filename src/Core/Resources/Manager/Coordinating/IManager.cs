@@ -89,7 +89,7 @@ public interface IManager : IComponent
     /// Predicts the steps for a change to another configuration. Null without quorum, or if this node does not know
     /// what every member runs.
     /// </summary>
-    /// <param name="said">All attributes that agents and operators have set for nodes and tickets.</param>
+    /// <param name="said">The current attributes: all that agents and operators have set for nodes and tickets.</param>
     /// <param name="date">In seconds since 1970.</param>
     /// <param name="toStop">Resources that restart for the change, and groups that a client disables for it.</param>
     ForeseenChange? Foresee(

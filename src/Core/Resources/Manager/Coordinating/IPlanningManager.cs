@@ -7,8 +7,10 @@ namespace Ocf.Resources;
 /// </summary>
 internal interface IPlanningManager : IManager
 {
+    /// <summary>The current view and configuration, as the manager sees them.</summary>
     ManagerView View { get; }
 
+    /// <summary>The state of the cluster's resources that this member shows to clients.</summary>
     ClusterOverview Overview { get; }
 
     LifetimeCountdowns Countdowns { get; }

@@ -8,10 +8,13 @@ namespace Ocf.Resources;
 /// (<see cref="LeaveWatch"/>). The senders repeat their commands meanwhile.
 /// </summary>
 /// <remarks>
-/// A leave begins by raising <see cref="LeaveProposed"/>, and <see cref="OnClientsDecided"/> receives the result.
-/// <c>Departure.Restarts</c> says whether the daemon begins a new incarnation after the leave, instead of exiting. The
-/// daemon restarts if it leaves only because the quorum ends or its disk is full. If an operator also asks it to leave,
-/// it exits. <see cref="LeaveWithoutVeto"/> clears the flag, so its callers compute the value first and set it later.
+/// <list type="number">
+/// <item>A leave begins by raising <see cref="LeaveProposed"/>, which consults this node's clients.</item>
+/// <item><see cref="OnClientsDecided"/> receives their veto, which is a reason, or an empty string for consent.</item>
+/// <item>Without a veto, <c>coordinator.Departure</c> carries out the leave.</item>
+/// </list>
+/// After the leave the daemon exits, unless <c>Departure.Restarts</c> is set. It restarts if it leaves only because the
+/// quorum ends or its disk is full. If an operator also asks it to leave, it exits.
 /// </remarks>
 internal sealed class LeaveCommandHandler(ManagerView view, Coordinator coordinator)
 {
@@ -31,6 +34,7 @@ internal sealed class LeaveCommandHandler(ManagerView view, Coordinator coordina
     /// </summary>
     public bool IsAwaitedByLowerNode { get; private set; }
 
+    /// <summary>Handles a leave command: answers it if the outcome is known, or else consults the clients.</summary>
     public void OnRequest(NodeId from, OperatorRequest request, Effects effects)
     {
         Invariant.That(request.Action == OperatorAction.Leave);
@@ -39,14 +43,17 @@ internal sealed class LeaveCommandHandler(ManagerView view, Coordinator coordina
         if (request.StopsCluster) coordinator.Departure.ClusterStopView = request.View;
         // A cluster stop sends forced leave commands, which cannot be vetoed.
         IsAwaitedByLowerNode |= !request.MayBeVetoed && from.Index < view.Self.Index;
+
         // Drop the commands of earlier views, and this sender's older command.
         _commands.RemoveAll(each => each.View != view.Id || (each.From == from && each.Id < request.Id));
         var existing = _commands.Find(each => each.From == from);
-        // Repeat the veto that this command has already received, if any. An empty veto means consent.
+
+        // A resent command gets the veto that it has already received, if any.
         var canBeVetoed = request.MayBeVetoed && !coordinator.Departure.IsLeaving;
-        var veto = canBeVetoed ? existing?.Veto ?? "" : "";
-        // Answer at once if the outcome is known: the command was vetoed, or this node is already leaving.
-        if (veto != "" || coordinator.Departure.IsLeaving)
+        var earlierVeto = existing?.Veto ?? "";
+        var veto = canBeVetoed ? earlierVeto : "";
+        var isOutcomeKnown = veto != "" || coordinator.Departure.IsLeaving;
+        if (isOutcomeKnown)
         {
             effects.Send(from, new OperatorRequestDone(view.Id, request.Id, veto));
             return;
@@ -74,6 +81,7 @@ internal sealed class LeaveCommandHandler(ManagerView view, Coordinator coordina
     public void OnQuorumEnding(NodeId from, QuorumEnding ending, Effects effects)
     {
         if (!view.IsFromCoordinator(from, ending.View) || coordinator.Departure.IsLeaving) return;
+        // LeaveWithoutVeto clears Restarts, so the value is computed before that call, and set after it.
         var shouldRestart = coordinator.Departure.Restarts || !_isConsultingClients;
         effects.Raise(new LeavingWithQuorum());
         LeaveWithoutVeto(effects);
@@ -98,6 +106,7 @@ internal sealed class LeaveCommandHandler(ManagerView view, Coordinator coordina
     {
         var departure = coordinator.Departure;
         if (departure.AwaitsSpace) return;
+        // LeaveWithoutVeto clears Restarts, so the value is computed before that call, and set after it.
         var shouldRestart = ShouldRestart();
         LeaveWithoutVeto(effects);
         departure.Restarts = shouldRestart;
@@ -125,8 +134,9 @@ internal sealed class LeaveCommandHandler(ManagerView view, Coordinator coordina
     }
 
     /// <summary>
-    /// Answers the coordinator's roll call, which asks whether this member stays, so that its vote can be counted on
-    /// after a locked member has left. A member that may soon be gone does not answer, and is asked again.
+    /// Answers the coordinator's roll call. Before a locked-out node leaves, the coordinator asks each other member
+    /// whether it stays, so that its vote can be counted on. A member that may soon be gone does not answer, and is
+    /// asked again.
     /// </summary>
     public void OnRollCall(NodeId from, RollCall call, Effects effects)
     {
@@ -156,8 +166,11 @@ internal sealed class LeaveCommandHandler(ManagerView view, Coordinator coordina
     /// <summary>
     /// Whether the daemon restarts after a forced leave: yes, unless a leave without a restart is already under way.
     /// </summary>
-    private bool ShouldRestart() =>
-        coordinator.Departure.Restarts || !(_isConsultingClients || coordinator.Departure.IsLeaving);
+    private bool ShouldRestart()
+    {
+        var isLeaveUnderWay = _isConsultingClients || coordinator.Departure.IsLeaving;
+        return coordinator.Departure.Restarts || !isLeaveUnderWay;
+    }
 
     /// <summary>A sender's leave command, and the veto that it has received (empty for none).</summary>
     private sealed record Order(NodeId From, ViewId View, long Id)

@@ -10,8 +10,8 @@ namespace Ocf.Resources;
 /// </summary>
 /// <remarks>
 /// A move is "open" from its acceptance until it is kept or withdrawn. Meanwhile it is marked in the operator state,
-/// so its outcome depends neither on the client nor on one coordinator. The mark is <c>Moving</c> in the group's
-/// <c>GroupOverride</c>, which holds the operators' decisions about the group. <c>WordOn</c> looks that override up.
+/// so its outcome depends neither on the client nor on one coordinator. The operator state has one
+/// <c>GroupOverride</c> for each group, whose <c>Moving</c> is the node of the open move.
 /// <para>
 /// A switchover is a move of a database's primary role to another node, the "candidate". A "permit" is the entry in a
 /// database's record that lets a node be promoted by force, although writes may be lost.
@@ -53,7 +53,8 @@ internal sealed class OpenMoveTracker(ManagerView view, OperatorDecisions decisi
     {
         // Drop the queries of earlier views, and an earlier copy of this query.
         _pendingQueries.RemoveAll(pending => pending.Move.View != view.Id || pending == (from, query));
-        if (view.IsReportToThisHead(from, query.View) && _pendingQueries.Count < MaxPendingQueries)
+        var isFromMemberOfCurrentView = view.IsReportToThisHead(from, query.View);
+        if (isFromMemberOfCurrentView && _pendingQueries.Count < MaxPendingQueries)
             _pendingQueries.Add((from, query));
     }
 
@@ -69,6 +70,7 @@ internal sealed class OpenMoveTracker(ManagerView view, OperatorDecisions decisi
         if (canDecide) RevokeUnusedPermits(effects);
         var hasWork = decisions.HasOpenMoves || _pendingQueries.Count > 0;
         if (!hasWork || !coordinator.IsStable) return;
+        // Wait if some node's protocol level is too old for open moves, or while a decision is being written to disk.
         if (view.Current?.Level < FeatureLevel.CheckedMoves || decisions.IsBeingLogged) return;
         var situation = coordinator.BuildSituation(coordinator.Reports);
         // Queries are answered only when no move is open, and the operator state is committed.
@@ -105,7 +107,7 @@ internal sealed class OpenMoveTracker(ManagerView view, OperatorDecisions decisi
     /// </summary>
     private void WithdrawDeclinedSwitchover(Effects effects)
     {
-        // Forget the switchovers that have ended, or that another command has changed.
+        // Forget the switchovers that have ended or were changed. WordOn returns the group's current override.
         _promotingSwitchovers.RemoveAll(each => decisions.State.WordOn(each.Group) != each);
         foreach (var groupOverride in decisions.State.Overrides)
         {

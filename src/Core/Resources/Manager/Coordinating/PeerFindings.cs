@@ -10,6 +10,8 @@ internal static class PeerFindings
 {
     private const int MaxReportedOrphans = 10;
 
+    // Each kind has an id, a text that follows the reporting node's name, and a remedy. "{peer}" stands for the other
+    // node. A finding of the form Shared is known to all members, so it is shown once, without "knows that".
     private static readonly FindingKind LeavesHeldBack = new(
         "leaves-held-back", "delays the shutdown of other nodes until {peer} is ready to leave too",
         "wait until {peer} has stopped its resources");
@@ -57,6 +59,7 @@ internal static class PeerFindings
     private static NodeSet FindPeersWithUnverifiedStorage(ManagerView view, ClusterOverview overview)
     {
         var cluster = view.Configuration;
+        // Only a device that leaves the power on, such as one that cuts off storage, can fence a node that still runs.
         if (!cluster.Fencing.Any(device => device.LeavesPower)) return NodeSet.Empty;
         var peers = (overview.Reports.Reported & view.Members) - view.Self;
         return peers.Where(

@@ -4,8 +4,9 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Predicts the effect of removing a node (paper 4.7). It answers each <see cref="RemovalConsidered"/> once all members
-/// have reported.
+/// Predicts the effect of removing a node (paper 4.7): what blocks the removal, and which resources would stop running.
+/// It answers each query (<see cref="RemovalConsidered"/>) with a <see cref="RemovalForeseen"/>, once all members have
+/// reported what they run.
 /// </summary>
 internal sealed class RemovalForecast(ClusterOverview overview, OperatorDecisions decisions)
 {
@@ -17,15 +18,18 @@ internal sealed class RemovalForecast(ClusterOverview overview, OperatorDecision
         overview.RequestReports(effects);
     }
 
+    /// <summary>Answers the pending queries about members, if the overview has a current situation.</summary>
     public void Advance(Effects effects)
     {
         if (_pendingQueries.Count == 0 || overview.CurrentSituation is not { } situation) return;
-        // Wait while the replicated state is disputed. The planner then starts nothing, so the dry run would wrongly
-        // show that no other node can take over (scenario a-removal-right-after-a-boot-is-not-refused).
+        // Wait while the replicated state is disputed: this node's copy is behind, or nodes with another history have
+        // quorum too. The planner then starts nothing, so the dry run would wrongly show that no other node can take
+        // over (scenario a-removal-right-after-a-boot-is-not-refused).
         if (situation.StateFreshness == StateFreshness.Disputed) return;
         var groups = situation.Configuration.Groups;
         foreach (var query in _pendingQueries.Where(each => situation.Members.Contains(each.Node)))
         {
+            // While the node is being drained of its resources, make no prediction until they have moved.
             var isStillDraining = query.IsDraining && groups.Any(each => IsMoving(each, query.Node, situation));
             effects.Raise(isStillDraining
                 ? new RemovalForeseen(query, LeaveObstacle.StillDraining, Lost: [])
@@ -55,7 +59,7 @@ internal sealed class RemovalForecast(ClusterOverview overview, OperatorDecision
     /// </summary>
     private RemovalForeseen PredictRemoval(RemovalConsidered query, in Situation situation)
     {
-        // A command about a node has one empty subject.
+        // Subjects name the resources of a command. Leave is about a node, so its only subject is empty.
         var withoutNode =
             DryRun.SimulateCommand(situation, decisions.State, OperatorAction.Leave, query.Node, subjects: [""]);
         // The node cannot be removed if it would only detach, if its leave would end the quorum, or if it would remain

@@ -4,8 +4,9 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Routes the members' reports. The "head" of a view, which is the coordinator if the view has quorum, passes them to
-/// its <c>Coordinator</c>. Any other member has requested them for its clients, and passes them to its
+/// Routes the reports that members send about their state and resources. The "head" of a view is its oldest member, and
+/// is the coordinator if the view has quorum. The head passes reports to its <c>Coordinator</c>. Any other member
+/// receives reports only because it has requested them to answer its clients, and passes them to its
 /// <c>ClusterOverview</c>.
 /// </summary>
 internal sealed class ReportRouter(
@@ -64,6 +65,10 @@ internal sealed class ReportRouter(
         overview.OnMemberReport(from, report, effects);
     }
 
+    /// <summary>
+    /// Records a member's orphans: deleted resources that may still run. A report is either part of the member's full
+    /// list, or a later change. A change needs a new plan, once all members have reported.
+    /// </summary>
     private void OnOrphanReport(NodeId from, OrphanReport report)
     {
         overview.Reports.Orphans.Apply(from, report);
@@ -71,8 +76,9 @@ internal sealed class ReportRouter(
     }
 
     /// <summary>
-    /// Sends this node's report about itself. The coordinator also gets the confinement report. Any other requester is
-    /// building its overview, and also gets the nodes that reach the witness.
+    /// Answers a request for this node's member report. The coordinator also gets the confinement report, which lists
+    /// the nodes that run no resource outside its <c>quorum-scope</c>. Any other requester is building its overview,
+    /// and also gets the nodes that reach the witness.
     /// </summary>
     private void OnMemberReportWanted(NodeId from, MemberReportWanted request, Effects effects)
     {

@@ -4,14 +4,18 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Answers a client's <see cref="GetSurvival"/> request (would the services survive the failure of each node?) from a
-/// copy of the coordinator's <see cref="SurvivalSurvey"/>, so that all members agree. The copy is revalidated with the
-/// coordinator after each request arrives. Only one query is in flight at a time, however many clients wait.
+/// Answers a client's <see cref="GetSurvival"/> request: would the services survive the failure of each node? The
+/// coordinator computes one result for each member, in a <see cref="SurvivalSurvey"/>. This class copies that survey
+/// and answers from the copy, so that all members give the same answer.
 /// </summary>
 /// <remarks>
-/// A "request" comes from a client, and a "query" goes to the coordinator. A query names the survey that this node has
-/// copied, and how many of its results. The coordinator's report repeats the query's number, names the survey that is
-/// valid now, and carries at most one further result (<c>Next</c>). Queries continue while any request is pending.
+/// A "request" comes from a client, and a "query" goes to the coordinator.
+/// <list type="number">
+/// <item>A request is queued. While any request waits, this node sends queries, one at a time.</item>
+/// <item>A query names the survey that this node is copying, and how many of its results have arrived.</item>
+/// <item>The coordinator's report names the survey that is valid now, and has at most one further result.</item>
+/// <item>A request is answered once the copy is complete and a query sent after the request has been answered.</item>
+/// </list>
 /// </remarks>
 internal sealed class SurvivalRequestHandler(ManagerView view)
 {
@@ -32,6 +36,7 @@ internal sealed class SurvivalRequestHandler(ManagerView view)
     // No further query is sent before this time; null if one may be sent at once.
     private Instant? _nextQueryAt;
 
+    /// <summary>Why this node cannot ask the coordinator for a survey; null if it can.</summary>
     private string? UnavailableReason => view switch
     {
         { Current: null } => "this node is not a member yet",
@@ -68,8 +73,10 @@ internal sealed class SurvivalRequestHandler(ManagerView view)
         }
 
         AnswerPendingRequests(input.Now, effects);
-        if (_pendingRequests.Count == 0 || (_nextQueryAt is { } until && input.Now < until)) return;
-        // Send the next query. If no report arrives within a token, another query may follow.
+        var isTooEarlyToQuery = _nextQueryAt is { } until && input.Now < until;
+        if (_pendingRequests.Count == 0 || isTooEarlyToQuery) return;
+
+        // Send the next query. If no report arrives within the token timeout, another query may follow.
         _nextQueryAt = input.Now + view.Configuration.Timing.Token;
         _lastQueryNumber++;
         effects.Send(
@@ -81,6 +88,7 @@ internal sealed class SurvivalRequestHandler(ManagerView view)
         var timeout = request.Timeout < MaxTimeout ? request.Timeout : MaxTimeout;
         if (timeout <= TimeSpan.Zero) timeout = view.Configuration.Timing.Token;
         _pendingRequests.Enqueue((request.Call, _lastQueryNumber, now + timeout));
+        // The timer has no handler of its own. It only makes Step run, which then answers the overdue request.
         effects.After(timeout, new SurvivalOverdue());
     }
 
@@ -104,7 +112,8 @@ internal sealed class SurvivalRequestHandler(ManagerView view)
             var request = _pendingRequests.Dequeue();
             // The copy is valid for a request only if the coordinator has answered a query sent after that request.
             var isConfirmed = _lastReport.Number > request.PrecedingQuery;
-            var mayKeepWaiting = now < request.Deadline && remaining <= MaxPendingRequests;
+            var isQueueOverfull = remaining > MaxPendingRequests;
+            var mayKeepWaiting = now < request.Deadline && !isQueueOverfull;
             if (UnavailableReason is { } why) SendResults(request.Call, knownCount: 0, why, effects);
             else if (isConfirmed && IsComplete)
                 SendResults(request.Call, _results.Count, _lastReport.WhyUnknown, effects);

@@ -5,9 +5,13 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Predicts on the coordinator, for each member, whether the services would survive its failure (paper 4.6). A survey
-/// begins on request. It computes one plan per step, with a pause after each, and is valid until an input changes.
+/// Predicts on the coordinator, for each member, whether the services would survive that member's failure.
 /// </summary>
+/// <remarks>
+/// A member's query starts a survey. The survey computes one plan per step, and pauses after each step. The member
+/// repeats its query and gets one more result each time. When an input changes, the results are discarded, and the next
+/// query starts a new survey with a new number.
+/// </remarks>
 internal sealed class SurvivalSurvey(
     ManagerView view, Coordinator coordinator, OperatorDecisions decisions, RecoveryReadiness readiness)
 {
@@ -45,11 +49,16 @@ internal sealed class SurvivalSurvey(
     public void OnQuery(Instant now, NodeId from, SurvivalWanted query, Effects effects)
     {
         DiscardIfOutdated();
+
+        // The reason why no forecast is possible now; empty if one is possible.
         var whyUnknown = "";
-        if (!view.IsReportToThisHead(from, query.View)) whyUnknown = "the membership is changing";
+        var isQueryOfCurrentView = view.IsReportToThisHead(from, query.View);
+        if (!isQueryOfCurrentView) whyUnknown = "the membership is changing";
         else if (CurrentInputs is null) whyUnknown = DescribeInstability();
 
-        if (whyUnknown == "" && _inputs is null && readiness.TryCollectReports(now, effects))
+        // Start a survey if none has begun, once every member has reported its readiness.
+        var canForecast = whyUnknown == "";
+        if (canForecast && _inputs is null && readiness.TryCollectReports(now, effects))
         {
             _inputs = CurrentInputs;
             _remainingSteps = EnumerateSteps(coordinator.BuildSituation(coordinator.Reports)).GetEnumerator();
@@ -59,7 +68,7 @@ internal sealed class SurvivalSurvey(
         // Send the first result that the asking member lacks. Known is the number of results that it has copied. If it
         // copied them from another survey, it lacks all results of this one.
         var firstMissing = query.Survey == _surveyNumber ? query.Known : 0;
-        var next = whyUnknown == "" ? _results.ElementAtOrDefault(firstMissing) : null;
+        var next = canForecast ? _results.ElementAtOrDefault(firstMissing) : null;
         effects.Send(from, new SurvivalReport(query.View, query.Number, _surveyNumber, whyUnknown, next));
     }
 
@@ -105,6 +114,7 @@ internal sealed class SurvivalSurvey(
     {
         var cluster = view.Configuration;
         var plan = coordinator.Plan;
+        // The nodes that are to be fenced or are not known off, except detached ones whose resources are left alone.
         var lost = plan.Fence | (plan.NotKnownOff - plan.SparedNodes);
         if (!lost.IsEmpty)
             return $"the cluster has yet to recover from the loss of {string.Join(", ", lost.Select(cluster.NameOf))}";

@@ -37,7 +37,7 @@ internal sealed class TicketUseReporter(ManagerView view, Coordinator coordinato
     public void ScheduleSurvey(Effects effects)
     {
         if (view.Configuration.ArbitratedTickets.Count == 0) return;
-        // Report "no result" at the first call, and whenever this node is not the coordinator.
+        // An empty list means "no result". Report that at the first call, and while this node is not the coordinator.
         if (_lastReported is null || !view.IsCoordinator) ReportIfChanged(uses: [], effects);
         if (_isTimerSet || !view.IsCoordinator) return;
         _isTimerSet = true;
@@ -48,7 +48,7 @@ internal sealed class TicketUseReporter(ManagerView view, Coordinator coordinato
     public void RunSurvey(Effects effects)
     {
         _isTimerSet = false;
-        // The plan has no schedule while quorum, reports or the replicated state are missing.
+        // Plan.Scheduled is null while quorum, the members' resource reports or the replicated state are missing.
         var canEvaluate =
             view.IsCoordinator && coordinator.Reports.AreComplete && coordinator.Plan.Scheduled is not null;
         ReportIfChanged(canEvaluate ? [.. TicketIds.Select(EvaluateTicket)] : [], effects);
@@ -61,9 +61,11 @@ internal sealed class TicketUseReporter(ManagerView view, Coordinator coordinato
     public bool TryReleaseTickets(Effects effects)
     {
         if (view.Configuration.ArbitratedTickets.Count == 0 || _releaseFinishedIn == view.Id) return true;
+        // Wait if the release is already under way, or until all members have reported the state of their resources.
         if (_releaseStartedIn == view.Id || !coordinator.Reports.AreComplete) return false;
         _releaseStartedIn = view.Id;
-        // Release only the tickets of which no resource stays active once the quorum has ended.
+        // Release only the tickets whose resources all stop when the quorum ends. Another site must not get a ticket
+        // while one of its resources is still active here.
         effects.Raise(new SiteClosing(view.Id, [.. TicketIds.Where(each => CreateForecast(each).StopsWithoutQuorum)]));
         return false;
     }
@@ -71,7 +73,7 @@ internal sealed class TicketUseReporter(ManagerView view, Coordinator coordinato
     public void OnTicketsReleased(SiteClosed closed, Effects effects)
     {
         _releaseFinishedIn = closed.View;
-        // The leave that has waited for the release may proceed now.
+        // The leave that has waited for the release may proceed now. DepartureGrants treats this event like its timer.
         coordinator.DepartureGrants.OnTimer(closed, effects);
     }
 
@@ -88,6 +90,7 @@ internal sealed class TicketUseReporter(ManagerView view, Coordinator coordinato
         var attempts = failCountSum == 0 ? 0 : previous.Attempts + newAttempts;
         var maxAttempts = AttemptsPerMember * view.Members.Count;
         var use = forecast.Evaluate(keepsFailing: attempts > maxAttempts);
+        // Once all of the ticket's resources run, the earlier failed attempts no longer count.
         _failures[ticket] = (failCountSum, use.IsServing ? 0 : attempts);
         return use;
     }

@@ -20,7 +20,9 @@ public sealed record ForeseenChange(IReadOnlyList<PlannedAction> Before, IReadOn
 /// Predicts the actions that a configuration change would cause, as <see cref="DryRun"/> does for an operator's
 /// command. It first simulates the stops under the current configuration, then the rest under the next one.
 /// </summary>
-/// <param name="situation">The situation under the current configuration.</param>
+/// <param name="situation">The planner's input under the current configuration.</param>
+/// <param name="decisions">The state that operators' commands have set, such as standby and moves.</param>
+/// <param name="next">The configuration after the change.</param>
 /// <param name="attributes">All attributes that agents and operators have set for nodes and tickets.</param>
 /// <param name="date">In seconds since 1970.</param>
 internal sealed class ConfigurationDryRun(
@@ -34,7 +36,9 @@ internal sealed class ConfigurationDryRun(
             .ToLookup(each => each.Value, each => each.Key);
 
     /// <summary>Predicts the stops under the current configuration, and the steps under the next one.</summary>
-    /// <param name="toStop">Resources that restart for the change, and groups that a client disables for it.</param>
+    /// <param name="toStop">
+    /// Ids of two kinds: resources that must restart for the change, and groups that the client disables for it.
+    /// </param>
     public ForeseenChange Predict(IReadOnlyList<string> toStop)
     {
         Invariant.That(situation.Quorate && situation.Reported.Contains(situation.Members));
@@ -54,7 +58,8 @@ internal sealed class ConfigurationDryRun(
         PlannedAction[] stops = [.. currentRun.Actions, .. userStops, .. GetStopsOfDeleted(settled)];
         return new ForeseenChange(stops, nextRun.Actions) { Run = nextRun };
 
-        // An id that also names a resource means a restart of that resource, and not a disabled group.
+        // A resource that stands alone forms a group with the same id. So an id in toStop disables a group only if no
+        // resource has that id. Otherwise the id asks for a restart of the resource.
         bool IsDisabled(ResourceGroup group) => toStop.Contains(group.Id) && _current.FindResource(group.Id) < 0;
     }
 
@@ -79,15 +84,16 @@ internal sealed class ConfigurationDryRun(
     /// </summary>
     private List<PlannedAction> StopUsersOfDeleted(Situation settled)
     {
+        // This scratch table is a copy. Only the final loop changes the table of the settled situation.
         var table = PlanSimulator.CompletePendingActions(settled);
-        // The "users" are the resources that stay configured, and need a deleted resource that the cluster will stop.
-        // A user with IsPromoted needs that resource only for its promoted role, so it is demoted and not stopped.
+        // Find the dependents: the resources that stay configured, and need a deleted resource that the cluster will
+        // stop. One with IsPromoted needs that resource only for its promoted role, so it is demoted and not stopped.
         var users = DeletedResources
             .Where(resource => GetManagedNodes(resource).Overlaps(table.RunningOn(resource.Index)))
             .SelectMany(resource => Dependencies.ForResource(resource, _current).FindUsers(_current))
             .Where(user => next.FindResource(_current.Resources[user.Resource].Id) >= 0).ToList();
         if (users.Count == 0) return [];
-        // Mark each user for recovery in a scratch table, so that the planner yields the steps in the right order.
+        // Mark each dependent for recovery in the scratch table, so that the planner yields the steps in order.
         // Demotions are marked first, so that a stop of the same instance overwrites the mark.
         foreach (var (resource, isPromoted) in users.OrderByDescending(user => user.IsPromoted))
         {
@@ -165,14 +171,18 @@ internal sealed class ConfigurationDryRun(
 
         return table;
 
-        // A resource with a new definition keeps only its state, and is marked for a restart if it is in toStop.
+        // A resource with an unchanged definition keeps its whole status. A changed one keeps only its state. If it
+        // runs and is in toStop, it is also marked for a restart, through the required recovery (Demands).
         ResourceStatus ConvertStatus(ResourceStatus status, NodeId node, Resource previous, Resource resource)
         {
             if (resource.HasSameDefinition(previous)) return status;
             var needsRestart = status.State.IsRunning() && toStop.Contains(previous.Id)
                 && GetManagedNodes(previous).Contains(node);
-            return ResourceStatus.Unknown with { State = status.State,
-                Demands = needsRestart ? OnFail.Restart : default };
+            return ResourceStatus.Unknown with
+            {
+                State = status.State,
+                Demands = needsRestart ? OnFail.Restart : default,
+            };
         }
     }
 
@@ -207,7 +217,8 @@ internal sealed class ConfigurationDryRun(
             LastTargets = [.. next.Groups.Select(GetLastTarget)],
             MayRun = [.. next.Resources.Select(GetPossibleHosts)],
             Confined = ConfinementTracker.PreservesScopes(_current, next) ? situation.Confined : NodeSet.Empty,
-            PromotionScores = placement.Scores.All, Databases = placement.Scores.Databases,
+            PromotionScores = placement.Scores.All,
+            Databases = placement.Scores.Databases,
             Facts = placement.Facts.ByNode,
             FailedBefore = placement.Failures.Bans,
             // Tickets that an operator has granted come from the attributes. Tickets that a site holds by a lease
@@ -221,6 +232,7 @@ internal sealed class ConfigurationDryRun(
         };
     }
 
+    /// <summary>Returns the node on which the last plan placed the group; null if the group is new.</summary>
     private NodeId? GetLastTarget(ResourceGroup group) =>
         _current.FindGroup(group.Id) is >= 0 and var previousIndex ? situation.LastTargets[previousIndex] : null;
 

@@ -5,12 +5,13 @@ namespace Ocf.Resources;
 /// <summary>An operator's command for a database: restart, restore, upgrade, undo or cancel.</summary>
 /// <param name="Id">A random id for the procedure that this command begins.</param>
 /// <param name="Goal">
-/// Null to cancel the open procedure. For an upgrade, its <c>Place</c> holds only the settings that change.
+/// The procedure to begin; null to cancel the open one. For an upgrade, its <c>Place</c> holds the new version, and
+/// only the paths that change.
 /// </param>
 /// <param name="Node">The node that is to be the primary afterwards; empty to let the cluster choose.</param>
-/// <param name="Date">Microseconds since 1970.</param>
-/// <param name="IsCheckOnly">See <see cref="DatabaseProcedure.IsCheckOnly"/>.</param>
-/// <param name="Watch">How the command follows the procedure.</param>
+/// <param name="Date">When the command was given, in microseconds since 1970.</param>
+/// <param name="IsCheckOnly">True for a dry run, which ends after the procedure's checks.</param>
+/// <param name="Watch">Whether the client waits for the outcome of a restore.</param>
 /// <param name="Reported">
 /// The id of a restore whose outcome the client has reported. A command with this id requests nothing else.
 /// </param>
@@ -38,12 +39,12 @@ internal sealed record DatabaseCommandResult(
 /// <remarks>
 /// A "procedure" is a restart, restore, upgrade or undo of an upgrade. It is stored in the database's record, and is
 /// "open" until it is done or has failed. It begins in the stage <c>Checking</c>, and ends with <c>Following</c>, in
-/// which it only waits for the standbys to stream. A "copy" is the database's instance on one node. A "place" is a
-/// PostgreSQL version with the paths of its programs and files. <c>Record.Former</c> describes the data from before
-/// the last upgrade, and <c>Record.Restored</c> the last restore that has replaced the data.
+/// which it only waits for the standbys to stream. A "place" (<see cref="ServerPlace"/>) is a PostgreSQL version with
+/// the paths of its programs and files, which the resource's parameters set.
 /// <para>
-/// Data is "stranded" if an upgrade has changed the copies' parameters to the new version, but has ended without
-/// creating new data. <c>StrandedDataPlace</c> is then the place of the old data.
+/// <see cref="Validate"/> first handles the commands that begin nothing: a report, a cancellation or a repetition. It
+/// then calls the <c>Plan</c> method for the requested procedure. A result without a record, consequences or a refusal
+/// means that the command is accepted, and there is nothing to do.
 /// </para>
 /// </remarks>
 internal sealed class DatabaseCommandValidator(
@@ -79,14 +80,18 @@ internal sealed class DatabaseCommandValidator(
     {
         if (situation.StateFreshness != StateFreshness.Current)
             return RefuseWithStatusHint("the replicated state is not current");
-        if (order.Reported != 0) return MarkRestoreReported();
+        var onlyReportsOutcome = order.Reported != 0;
+        if (onlyReportsOutcome) return MarkRestoreReported();
         if (order.Goal is not { } requested) return PlanCancel();
+
         // A repeated command begins nothing new: repeating a finished restore would discard the commits since then.
         if (Record.Procedure?.Id == order.Id)
             return new(Next: null, [HarmlessStep($"go on with the {copies.Procedure?.Name}")]);
         if (order.Node != "" && !(RequestedNode is { } requestedNode && copies.RunningNodes.Contains(requestedNode)))
             return RefuseWithStatusHint($"no copy runs on '{order.Node}'");
-        // An open procedure blocks another one, unless data is stranded, which an undo must be able to repair.
+
+        // An open procedure blocks another one, unless data is "stranded", which an undo must be able to repair. Data
+        // is stranded if an upgrade has set the new version's parameters, but has ended without creating new data.
         if (Record.Procedure is { IsOpen: true, IsCheckOnly: false } openProcedure && copies.StrandedDataPlace is null)
         {
             if (IsSameGoal(requested, openProcedure.Goal) && !order.IsCheckOnly)
@@ -98,6 +103,7 @@ internal sealed class DatabaseCommandValidator(
                 return RefuseWithStatusHint($"its {copies.Procedure?.Name} is under way");
         }
 
+        // Record.Restored describes the last restore that has replaced the data.
         if (Record.Restored is { } restored && IsRepetitionOf(restored.Procedure, requested))
             return FollowFinishedRestore(restored);
         if (FindObstacle(requested) is { } why) return DatabaseCommandResult.Refused(why);
@@ -153,11 +159,13 @@ internal sealed class DatabaseCommandValidator(
     }
 
     /// <summary>Continues the open procedure. A failed upgrade is retried.</summary>
-    private DatabaseCommandResult ContinueProcedure(DatabaseProcedure openProcedure) => new(
-        openProcedure.Failure == ""
-            ? null
-            : Record with { Procedure = openProcedure with { Id = order.Id, Failure = "" } },
-        [HarmlessStep($"go on with the {copies.Procedure?.Name}")]);
+    private DatabaseCommandResult ContinueProcedure(DatabaseProcedure openProcedure)
+    {
+        var hasFailed = openProcedure.Failure != "";
+        var nextRecord =
+            hasFailed ? Record with { Procedure = openProcedure with { Id = order.Id, Failure = "" } } : null;
+        return new(nextRecord, [HarmlessStep($"go on with the {copies.Procedure?.Name}")]);
+    }
 
     /// <summary>
     /// Whether this repeats a command whose client did not see the end of its restore. A second restore would discard
@@ -198,7 +206,7 @@ internal sealed class DatabaseCommandValidator(
         if (Record.Restored is not { Procedure.Watch: not CommandWatch.None } restored
             || restored.Procedure.Id != order.Reported)
             return new(Next: null, Consequences: []);
-        var unwatched = restored.Procedure with { Watch = default };
+        var unwatched = restored.Procedure with { Watch = CommandWatch.None };
         return new(Record with { Restored = restored with { Procedure = unwatched } }, Consequences: []);
     }
 
@@ -230,11 +238,12 @@ internal sealed class DatabaseCommandValidator(
     /// </summary>
     private bool NeedsUndo(DatabaseProcedure openProcedure) => openProcedure.Goal switch
     {
-        // An upgrade holds elections back, or has already set the new version's parameters.
+        // Too late if the upgrade already prevents the election of a primary, or has set the new version's parameters.
         { Task: DatabaseTask.Upgrade, Place: { } place } =>
             openProcedure.HoldsElections || copies.IsConfiguredFor(place),
-        // An undo has no previous data on record, or has set the old version's parameters without recording the ones
-        // to which a cancellation could return (Successor).
+        // Record.Former describes the data from before the upgrade, and its Successor holds the parameters to which a
+        // cancelled undo returns. Too late if Former is missing, or if the old version's parameters are already set and
+        // no Successor was recorded.
         { Task: DatabaseTask.Undo, Place: { } place } =>
             Record.Former is not { } previous || (previous.Successor is null && copies.IsConfiguredFor(place)),
         _ => false,
@@ -246,8 +255,8 @@ internal sealed class DatabaseCommandValidator(
         if (WhyNotStreaming(copies.RunningNodes - primary) is { } why)
             return RefuseWithStatusHint($"{why}; 'ocf resource restart {copies.Id}' restarts all copies at once");
         var switchoverValidator = new SwitchoverValidator(situation, decisions, OperatorAction.Switchover, copies.Id);
-        // The restart applies a lower server limit. A standby can lower a limit only after its primary has, so the
-        // primary must restart in place, without a switchover.
+        // LowersLimits means that the restart reduces a PostgreSQL limit, such as max_connections. A standby can lower
+        // a limit only after its primary has, so the primary must restart in place, without a switchover.
         var lowersLimits = copies.GetReportedCopy(primary).Facts is { LowersLimits: true };
         var nextPrimary = RequestedNode ?? (lowersLimits ? primary : switchoverValidator.ChooseCandidate());
         if (nextPrimary != primary && lowersLimits)
@@ -283,6 +292,8 @@ internal sealed class DatabaseCommandValidator(
         var isPointInTime = goal is { Target: null, Time: not DatabaseGoal.Latest };
         if (isPointInTime && goal.Time > order.Date)
             return DatabaseCommandResult.Refused($"{goal.FormatRestoreTarget()} is in the future; check the time zone");
+
+        // A restore of all WAL is meant to lose no commit, so no absent copy may be ahead of the available WAL.
         if (goal.TakesAllWal
             && KnownWal.FindAbsentCopiesPossiblyAhead(copies.State, copies.Nodes, copies.RunningNodes)
                 is { IsEmpty: false } absent)
@@ -290,6 +301,7 @@ internal sealed class DatabaseCommandValidator(
                 $"the copy on {FormatNodes(absent)} may have commits that the archive and the other copies "
                 + $"lack; bring it "
                 + "back, or accept their loss by restoring to the present time");
+
         string lossDescription;
         if (goal.TakesAllWal) lossDescription = "replace the present data by the newest backup and all WAL since";
         else if (isPointInTime)
@@ -361,6 +373,7 @@ internal sealed class DatabaseCommandValidator(
         if (Primary is not { } primary) return RefuseWithStatusHint("it has no primary; enable it if it is disabled");
         var oldPlace = ServerPlace.FromParameters(
             copies.GetReportedCopy(primary).Version, DatabaseSettings.CreateParameterLookup(_resource));
+        // The database already runs the requested version, so there is nothing to do.
         if (requestedPlace.Version == oldPlace.Version) return new(Next: null, Consequences: []);
         if (requestedPlace.Version < oldPlace.Version)
             return DatabaseCommandResult.Refused(
@@ -399,6 +412,7 @@ internal sealed class DatabaseCommandValidator(
         // The version and paths of the data from before an unfinished upgrade; null if there is no such upgrade.
         var placeBeforeUnfinishedUpgrade =
             Record.Procedure is { } last && IsUndoable(last) ? last.From : copies.StrandedDataPlace;
+        // Record.Former describes the data from before the last finished upgrade.
         if (placeBeforeUnfinishedUpgrade is null && Record.Former is { } previous)
             return PlanUndoFinishedUpgrade(previous);
         // An unfinished upgrade has no new data, so no write is at stake, and nothing may block the undo.
@@ -406,6 +420,8 @@ internal sealed class DatabaseCommandValidator(
             return BeginProcedure(
                 CreateUndoProcedure(placeBeforeUnfinishedUpgrade, Record.Primary?.Node ?? default),
                 [DescribeRestart(placeBeforeUnfinishedUpgrade)]);
+
+        // There is no upgrade to undo. That is no error if the last procedure has just undone it.
         return Record.Procedure is { Goal.Task: DatabaseTask.Undo, Stage: DatabaseStage.Done }
             ? new(Next: null, Consequences: [])
             : DatabaseCommandResult.Refused("the cluster knows of no upgrade");
@@ -440,6 +456,7 @@ internal sealed class DatabaseCommandValidator(
     /// <summary>Accepts the command. A check-only command commits nothing unless a copy has to run a check.</summary>
     private DatabaseCommandResult BeginProcedure(DatabaseProcedure procedure, Consequence[] consequences)
     {
+        // Unchecked holds the nodes whose copies must pass a check before the procedure goes on.
         if (order.IsCheckOnly && procedure.Unchecked.IsEmpty) return new(Next: null, consequences);
         var begun = procedure with { IsCheckOnly = order.IsCheckOnly, Began = order.Date };
         return new(ProcedureRules.AdvanceIfAllChecked(Record, begun), consequences);

@@ -8,7 +8,9 @@ namespace Ocf.Resources;
 /// forecast does not promise a recovery that depends on them.
 /// </summary>
 /// <param name="FullDisks">The members whose disk is full.</param>
-/// <param name="WithoutAgents">The members that cannot run their agents, as an unmonitored resource shows.</param>
+/// <param name="WithoutAgents">
+/// The members that cannot run their agents, which shows in a running resource that they cannot monitor.
+/// </param>
 internal readonly record struct DoubtfulNodes(NodeSet FullDisks, NodeSet WithoutAgents)
 {
     public static DoubtfulNodes Find(ClusterConfiguration cluster, ResourceTable table, NodeSet fullDisks)
@@ -22,7 +24,8 @@ internal readonly record struct DoubtfulNodes(NodeSet FullDisks, NodeSet Without
     }
 
     /// <summary>
-    /// Describes the first start or promotion that would depend on one of these nodes; null if there is none.
+    /// Compares the situations before and after a forecast recovery, and describes the first start or promotion that
+    /// would depend on one of these nodes; null if there is none.
     /// </summary>
     public string? DescribeDependence(in Situation before, in Situation after)
     {

@@ -6,13 +6,13 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Simulates one command in a running cluster with a <see cref="Forecast"/>, and records the resulting steps, for
-/// previews and checks of commands. Test runs check that the prediction matches what the command then does (invariant
-/// L9).
+/// Predicts what one command would do in a running cluster, and records the steps for a preview. Test runs check that
+/// the prediction matches what the command then does (invariant L9, <c>true-dry-run</c>).
 /// </summary>
 /// <remarks>
-/// Each <c>Simulate…</c> method builds the situation just after its command, and calls <see cref="RunToEnd"/>. The
-/// forecast reports its steps to this object through <see cref="IForecastLog"/>.
+/// Each static <c>Simulate…</c> method builds the <see cref="Situation"/> (the planner's input) just after its command,
+/// and calls <see cref="RunToEnd"/>. A <see cref="Forecast"/> then plans round after round on a copy of the situation,
+/// and reports each step to this object through <see cref="IForecastLog"/>.
 /// </remarks>
 internal sealed class DryRun : IForecastLog
 {
@@ -35,25 +35,8 @@ internal sealed class DryRun : IForecastLog
         _isQuorate = isQuorate;
         _leaving = before.Leaving;
         var startSituation = CompletePendingActions(afterCommand);
-        var table = startSituation.Table;
-        // An instance with changed parameters is reloaded if its agent can do that, and restarted otherwise. Only its
-        // node can find out which, so assume a restart.
-        foreach (var group in Cluster.Groups)
-        foreach (var index in group.Members.Select(member => member.Index))
-        foreach (var node in startSituation.GetReloadingNodes(group, index))
-            table.Set(node, index, table[node, index] with { Demands = OnFail.Restart, IsOutdated = false });
-        // A group that becomes managed again on a node is probed there, and a dead instance is then found stopped.
-        foreach (var group in Cluster.Groups.Where(each => startSituation.IsManaged[each.Index]))
-        {
-            // Where the group was unmanaged before: on the nodes in maintenance, or else on all members.
-            var unmanagedOn = before.IsManaged[group.Index] ? before.Maintenance : startSituation.Members;
-            foreach (var node in unmanagedOn - startSituation.Maintenance)
-            foreach (var index in group.Members.Select(member => member.Index))
-                if (table[node, index]
-                    is { State: ResourceState.Failed, Failed.ExitCode: AgentVerdict.NotRunning } dead)
-                    table.Set(node, index, dead with { State = ResourceState.Stopped, IsFailedPrimary = false });
-        }
-
+        TurnReloadsIntoRestarts(startSituation);
+        ProbeGroupsThatBecomeManaged(before, startSituation);
         _forecast = new Forecast(startSituation) { HasQuorum = HasQuorum };
     }
 
@@ -75,7 +58,9 @@ internal sealed class DryRun : IForecastLog
 
     public bool KeepsQuorum => HasQuorum(After.Members);
 
-    /// <summary>The members that leave before their watchdogs would reset them, and start again.</summary>
+    /// <summary>
+    /// The members that leave and start again, because the cluster loses quorum and their watchdogs would reset them.
+    /// </summary>
     public NodeSet Restarted { get; private set; }
 
     /// <summary>The managed instances that could not be stopped on a member which is not fenced for it.</summary>
@@ -113,8 +98,8 @@ internal sealed class DryRun : IForecastLog
     {
         var kind = OperatorActionKind.Of(action);
         var next = CompletePendingActions(situation);
-        // The nodes that are being removed count as in standby, and must stay so. They are the standby nodes that no
-        // operator has put in standby or locked (Emptied).
+        // The planner counts the nodes that are being removed from the cluster as in standby, and they must stay so.
+        // Find them by subtracting decisions.Emptied, the nodes that an operator has put in standby or locked.
         var draining = situation.Standby - decisions.Emptied;
         foreach (var subject in subjects)
         {
@@ -202,6 +187,38 @@ internal sealed class DryRun : IForecastLog
     };
 
     /// <summary>
+    /// Marks each instance with changed parameters for a restart. Its agent may be able to reload it instead, but only
+    /// the instance's node can find that out, so the prediction assumes a restart.
+    /// </summary>
+    private void TurnReloadsIntoRestarts(Situation situation)
+    {
+        var table = situation.Table;
+        foreach (var group in Cluster.Groups)
+        foreach (var index in group.Members.Select(member => member.Index))
+        foreach (var node in situation.GetReloadingNodes(group, index))
+            table.Set(node, index, table[node, index] with { Demands = OnFail.Restart, IsOutdated = false });
+    }
+
+    /// <summary>
+    /// Simulates the probe of each group that becomes managed again on a node. The probe finds an instance that has
+    /// died meanwhile stopped, and no longer failed.
+    /// </summary>
+    private void ProbeGroupsThatBecomeManaged(Situation before, Situation after)
+    {
+        var table = after.Table;
+        foreach (var group in Cluster.Groups.Where(each => after.IsManaged[each.Index]))
+        {
+            // A managed group was unmanaged only on the nodes in maintenance, and an unmanaged one on all members.
+            var unmanagedOn = before.IsManaged[group.Index] ? before.Maintenance : after.Members;
+            foreach (var node in unmanagedOn - after.Maintenance)
+            foreach (var index in group.Members.Select(member => member.Index))
+                if (table[node, index]
+                    is { State: ResourceState.Failed, Failed.ExitCode: AgentVerdict.NotRunning } dead)
+                    table.Set(node, index, dead with { State = ResourceState.Stopped, IsFailedPrimary = false });
+        }
+    }
+
+    /// <summary>
     /// Whether these members have quorum. An unchanged view keeps its quorum, even if its witness has failed since.
     /// </summary>
     private bool HasQuorum(NodeSet members)
@@ -238,45 +255,62 @@ internal sealed class DryRun : IForecastLog
     /// </summary>
     private DryRun RunToEnd()
     {
-        // Without quorum, the members that have a watchdog and are not leaving are reset.
-        if (!KeepsQuorum && SelectNodesWithWatchdog(After.Members - After.Leaving) is { IsEmpty: false } reset)
-        {
-            Fenced |= reset;
-            Add(PreviewStep.ResetNode, reset);
-            _forecast.SimulateLoss(reset);
-        }
-
+        SimulateWatchdogResets();
         RunRounds();
-        // A locked node leaves once it runs nothing, unless the quorum needs it.
+        SimulateLeavesOfLockedNodes();
+        SimulateStopsWithoutQuorum();
+        SimulateDetaches();
+        return this;
+    }
+
+    /// <summary>Without quorum, the members that have a watchdog and are not leaving are reset.</summary>
+    private void SimulateWatchdogResets()
+    {
+        if (KeepsQuorum) return;
+        var resetNodes = SelectNodesWithWatchdog(After.Members - After.Leaving);
+        if (resetNodes.IsEmpty) return;
+        Fenced |= resetNodes;
+        Add(PreviewStep.ResetNode, resetNodes);
+        _forecast.SimulateLoss(resetNodes);
+    }
+
+    /// <summary>
+    /// A node that an operator has locked is in standby, and leaves once it runs nothing, unless the quorum needs it.
+    /// </summary>
+    private void SimulateLeavesOfLockedNodes()
+    {
         var lockedNodes = Cluster.Properties.MaintenanceMode ? NodeSet.Empty : After.Locked - After.Maintenance;
         foreach (var node in lockedNodes)
         {
-            if (!After.Members.Contains(node) || GetActiveGroups(node).Any() || !HasQuorum(After.Members - node))
-                continue;
+            var isIdleMember = After.Members.Contains(node) && !GetActiveGroups(node).Any();
+            if (!isIdleMember || !HasQuorum(After.Members - node)) continue;
             _forecast.SimulateLeave(NodeSet.Of(node));
             RunRounds();
         }
+    }
 
-        // Without quorum no coordinator grants a leave. The node stops by itself once it runs nothing.
+    /// <summary>Without quorum no coordinator grants a leave, so a node stops by itself once it runs nothing.</summary>
+    private void SimulateStopsWithoutQuorum()
+    {
         var drained = After.Leaving.Where(node => !GetActiveGroups(node).Any());
-        if (!drained.IsEmpty && !_isQuorate)
-        {
-            Add(PreviewStep.StopNode, drained);
-            _forecast.SimulateLoss(drained);
-        }
+        if (drained.IsEmpty || _isQuorate) return;
+        Add(PreviewStep.StopNode, drained);
+        _forecast.SimulateLoss(drained);
+    }
 
-        // A leaving node detaches if the cluster may stop none of the resources that it still runs.
+    /// <summary>A leaving node detaches if the cluster may stop none of the resources that it still runs.</summary>
+    private void SimulateDetaches()
+    {
         Detached = After.Leaving.Where(node => Cluster.Properties.MaintenanceMode || After.Maintenance.Contains(node)
             || GetActiveGroups(node).All(group => !After.IsManaged[group.Index]));
-        if (Detached.IsEmpty) return this;
+        if (Detached.IsEmpty) return;
         Add(PreviewStep.DetachNode, Detached);
         foreach (var resource in Cluster.Resources)
         foreach (var node in Detached - After.Table.In(resource.Index, ResourceState.Stopped))
             _leftRunning.Add((resource.Index, node));
         _forecast.SimulateLoss(Detached);
-        // With quorum nothing follows: the others neither fence a detached node nor recover from it.
+        // With quorum nothing follows: the others neither fence a detached node nor recover its resources.
         if (!KeepsQuorum) RunRounds();
-        return this;
     }
 
     /// <summary>

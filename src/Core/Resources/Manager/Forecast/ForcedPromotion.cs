@@ -24,6 +24,7 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
     {
         get
         {
+            // In the messages, "it" is the database.
             if (Succession.IsAmbiguous(State, copies.RunningNodes))
                 return "its copies are different databases, or one was promoted by hand, so an operator must choose";
             if (MissingNodes.IsEmpty) return DelayReason;
@@ -56,6 +57,7 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
             if ((FindMissingNodes(copies.RunningNodes) & copies.StartingNodes) is { IsEmpty: false } starting)
                 return $"the election waits for its start on {FormatNodes(starting)}";
             if (!State.Record.IsElecting) return null;
+
             // A copy that is being promoted, and has an upstream, is fetching the WAL that it lacks from that node.
             var fetching = copies.PromotingNodes.Where(node => copies.GetReportedCopy(node).Upstream is not null);
             var answered = copies.RunningNodes.Where(State.HasAnswered) | fetching;
@@ -63,7 +65,9 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
                 return $"the election waits for an answer from {FormatNodes(unansweredNodes)}";
             if (!fetching.IsEmpty)
                 return $"the election waits for {FormatNodes(fetching)} to fetch WAL from another copy";
-            // The successors are the copies that are being promoted or, before any is, those that could be.
+
+            // Finally, the election waits if all possible successors still replay WAL. The successors are the copies
+            // that are being promoted or, before any is, those that could be.
             var eligible = copies.RunningNodes.Where(
                 node => Succession.GetPromotionScore(State, copies.Nodes, copies.RunningNodes, node) > 0);
             var successors = copies.PromotingNodes.IsEmpty ? eligible : copies.PromotingNodes;
@@ -87,8 +91,8 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
         Candidates.Contains(node) ? null : $"the copy on {NameOf(node)} is {copies.SummarizeCopy(node).Activity}";
 
     /// <summary>
-    /// Describes the loss from forcing the node, as a phrase that completes "the cluster would". Reports lag behind
-    /// their copies, so the amount is a lower bound.
+    /// Describes the loss from forcing the node, as a phrase that completes "the cluster would". There are three cases:
+    /// the node's copy has no usable data, it holds another database, or it may lack some writes of the same database.
     /// </summary>
     public string DescribeLoss(NodeId node)
     {
@@ -96,10 +100,12 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
         var name = NameOf(node);
         // Only a Whole copy has usable data.
         if (candidate.Data != CopyData.Whole) return $"create an empty database on {name}, and give up any other";
+
+        // System is PostgreSQL's system identifier, which differs between unrelated databases, and is zero if unknown.
         // The peers are the copies that hold some database: complete ones, and incomplete ones whose database is known.
         var peers = State.Reports
             .Where(report => report.Copy is { Data: CopyData.Whole } or { IsIncomplete: true, System: not 0 }).ToList();
-        // System is PostgreSQL's system identifier, which differs between unrelated databases.
+        // Before the first election the cluster has no database of its own, so any disagreement among peers counts.
         var isOtherDatabase = State.Record.IsForeign(candidate)
             || (State.Record.Primary is null && peers.Exists(report => report.Copy.System != candidate.System));
         if (isOtherDatabase)
@@ -115,14 +121,16 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
                 .MaxBy(report => report.Copy.Position.Rank) ?? new CopyReport(node, Election: 0, candidate);
         var newestPosition = newestReport.Copy.Position;
         var unfetchedText = $"that {name} cannot fetch from a running copy";
+
+        // The fork is the last position that the candidate shares with the newest copy. What follows it is at risk.
         if (FindCommonWalEnd(candidate, newestReport.Copy) is not { } fork)
             return $"lose all writes {unfetchedText} ({NameOf(newestReport.Node)} is on timeline "
                 + $"{newestPosition.Timeline}, "
                 + "and no report shows where their histories fork)";
 
-        // Before its promotion the candidate fetches WAL from the running copies whose history continues its own (the
-        // sources). So it keeps the newest copy's WAL as far as the best source has it. Without a source, it keeps that
-        // WAL only up to the fork.
+        // Before its promotion, the candidate fetches WAL from the running copies whose history continues its own (the
+        // sources). That saves the newest copy's WAL up to keptLsn, the furthest position that a source has of it.
+        // Reports lag behind their copies, so the amount that is lost beyond keptLsn is a lower bound.
         var sources = peers.Where(report => copies.RunningNodes.Contains(report.Node) && report.Copy.IsSource)
             .Where(report => FindCommonWalEnd(candidate, report.Copy) == candidate.Position);
         var keptLsn = sources.Max(report => FindCommonWalEnd(report.Copy, newestReport.Copy)?.Lsn) ?? fork.Lsn;

@@ -10,13 +10,12 @@ namespace Ocf.Resources;
 /// The <see cref="Planner"/> decides, as on a coordinator. Every action and every fencing succeeds, and no time passes.
 /// </summary>
 /// <remarks>
+/// The caller first applies the events with <see cref="SimulateJoin"/>, <see cref="SimulateLeave"/> and
+/// <see cref="SimulateLoss"/>, and then enumerates <see cref="RunRounds"/>. A <c>Situation</c> is the planner's input:
+/// the members, and in its <c>Table</c> the state of each resource on each node.
+/// <para>
 /// This class duplicates the logic by which a node without quorum stops its resources. Differential tests check that it
 /// matches the real code.
-/// <para>
-/// This folder predicts what the cluster would do, without doing it. <c>PlanSimulator</c> runs the planner repeatedly,
-/// and <c>Forecast</c> applies hypothetical events. <c>DryRun</c>, <c>MoveValidator</c> and <c>SwitchoverValidator</c>
-/// examine commands. <c>NodeFailureForecast</c> finds the services that a failure would leave down, and
-/// <c>OutageDiagnoser</c> explains why.
 /// </para>
 /// </remarks>
 internal sealed class Forecast(Situation initial)
@@ -27,7 +26,9 @@ internal sealed class Forecast(Situation initial)
     // Null unless the steps are to be listed.
     private IForecastLog? _log;
 
-    /// <summary>The known faults of a running cluster. With them, a fencing or a start can fail.</summary>
+    /// <summary>
+    /// The known faults of a running cluster, which can make a fencing or a start fail. If null, nothing fails.
+    /// </summary>
     public RecoveryReadiness? Readiness { get; init; }
 
     public Situation Initial { get; } = initial;
@@ -39,6 +40,7 @@ internal sealed class Forecast(Situation initial)
 
     public Situation Current => _situation;
 
+    /// <summary>Adds the nodes to the membership, as if they had joined and already reported their resources.</summary>
     public void SimulateJoin(NodeSet nodes)
     {
         var members = _situation.Members | nodes;
@@ -49,6 +51,7 @@ internal sealed class Forecast(Situation initial)
         };
     }
 
+    /// <summary>Marks the members as leaving. <see cref="RunRounds"/> removes them once they run nothing.</summary>
     public void SimulateLeave(NodeSet nodes) =>
         _situation = _situation with { Leaving = _situation.Leaving | (nodes & _situation.Members) };
 
@@ -63,11 +66,12 @@ internal sealed class Forecast(Situation initial)
         {
             Members = members, Reported = members, Leaving = _situation.Leaving - nodes, Missed = missed,
         };
+        // Treat the actions that are still in progress as having succeeded.
         if (losesMembers) _situation = _situation with { Table = PlanSimulator.CompletePendingActions(_situation) };
     }
 
     /// <summary>
-    /// Runs the forecast lazily, with at most one plan for each element. The last element is the stable situation.
+    /// Runs the forecast lazily, and yields the situation after each plan. The last element is the stable situation.
     /// Each round decides on quorum, plans until the resources are stable, and then removes the nodes that are fenced
     /// or have finished leaving. A round without quorum simulates the <c>no-quorum-policy</c>, and ends the forecast.
     /// </summary>
@@ -98,8 +102,9 @@ internal sealed class Forecast(Situation initial)
 
             // Without quorum this point is reached only if no-quorum-policy is "ignore". Tickets expire even then.
             if (!isQuorate) ExpireTickets();
+            // The unclean nodes (NotKnownOff), and the nodes that must be fenced (Fence).
             var losses = _situation.Quorate ? FencingNeed.FindLosses(_situation) : default;
-            // The nodes that this round removes: the fenced ones or, if there are none, the drained leaving ones.
+            // This round removes the nodes that can be fenced. If there are none, it removes leaving nodes (see below).
             var removed = isQuorate ? SelectFenceable(losses.Fence) : NodeSet.Empty;
             if (removed.IsEmpty) _log?.OnPlacing(_situation);
             // The coordinator does not wait for the fence devices, so the plans are logged before the fencing.
@@ -111,7 +116,9 @@ internal sealed class Forecast(Situation initial)
                 _situation = next;
                 yield return next;
             }
+
             _log?.OnFenced(removed, node => FencingNeed.Describe(_situation, NodeSet.Of(node)));
+            // With no node to fence, the leaving nodes that run nothing shut down. If there are none, all is stable.
             if (removed.IsEmpty)
             {
                 removed = SelectDrained(_situation.Leaving);
@@ -135,6 +142,7 @@ internal sealed class Forecast(Situation initial)
         {
             if (_situation.Table[node, member.Index] is not { State: ResourceState.Unknown } status) continue;
             _situation.Table.Set(node, member.Index, status with { State = ResourceState.Stopped });
+            // The setting resource-discovery can exempt a node from probing the group.
             if (!_configuration.UnprobedBy(group).Contains(node))
                 _log?.Add(new PlannedAction(member.Index, node, AgentAction.Monitor), "its state is unknown");
         }
@@ -165,6 +173,7 @@ internal sealed class Forecast(Situation initial)
     private NodeSet FindWatchdogResets(bool isQuorate, RecoveryReadiness readiness)
     {
         var nodes = NodeSet.Empty;
+        // With quorum the leases are renewed, unless a node of a two-node cluster is alone.
         if (isQuorate && !PairRules.IsHalfOfPair(_configuration, _situation.Members)) return nodes;
         foreach (var node in _situation.Members)
         {
@@ -228,7 +237,8 @@ internal sealed class Forecast(Situation initial)
     }
 
     /// <summary>
-    /// Stops the resources that need a ticket on a leaving node that will not renew the ticket's lease.
+    /// Stops the resources that need a ticket on nodes that are detaching, that is, leaving without stopping their
+    /// unmanaged resources. Without its daemon, such a node cannot renew the ticket's lease.
     /// </summary>
     private void StopTicketResourcesBeforeDetach()
     {
@@ -254,6 +264,7 @@ internal sealed class Forecast(Situation initial)
     {
         while (true)
         {
+            // Rebuild the plan in each pass, because the stops of the last pass may have made further steps ready.
             var plan = new StopPlan(_configuration.Resources.Count, GetStopSubject,
                 StopOrder.ForConfiguration(_configuration).GetIncomingEdges);
             foreach (var step in stops) plan.Add(step, isUrgent);

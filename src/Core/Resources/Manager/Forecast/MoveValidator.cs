@@ -14,8 +14,8 @@ internal static class MoveValidator
         // The operators' earlier decisions about the group, such as its moves and bans.
         var groupOverride = decisions.WordOn(move.Subject);
         var isAway = move.Action == OperatorAction.Ban;
-        // The same move is already open (Moving), because an earlier view has accepted it. It can no longer be refused,
-        // only withdrawn.
+        // If the coordinator of an earlier view has accepted this same command, the move is already in progress. It can
+        // then no longer be refused, only withdrawn.
         if (groupOverride.Moving == move.Node && groupOverride.IsMovingAway == isAway) return null;
         // Refuse if the group is already banned from the node. Otherwise this command might be tried and fail, and its
         // withdrawal would remove the earlier ban too.
@@ -29,15 +29,17 @@ internal static class MoveValidator
     }
 
     /// <summary>Returns why the group does not run as intended; null if it does.</summary>
-    /// <param name="isAway">The group is to run on any node but this one.</param>
+    /// <param name="isAway">
+    /// True for a ban: the group is to run anywhere but on <paramref name="node"/>. False for a move to that node.
+    /// </param>
     public static string? WhyNotMoved(Situation settled, string groupId, NodeId node, bool isAway)
     {
         var cluster = settled.Configuration;
         if (cluster.FindGroup(groupId) < 0 || !cluster.AllNodes.Contains(node))
             return "it or the node has been deleted";
         var group = cluster.Groups[cluster.FindGroup(groupId)];
-        // A move needs the group on the node or, for a clone with roles, promoted there (HomesOf). A ban needs the
-        // group to run somewhere, but not on the node.
+        // A ban has worked if the group runs somewhere, but not on the node. A move has worked if the node is one of
+        // the group's "homes": the nodes where it runs or, for a promotable clone, where it is promoted.
         var hosts = isAway ? settled.Table.RunningOn(group.Members[0].Index) : settled.HomesOf(group);
         var runsAsIntended = !hosts.IsEmpty && (isAway ? !hosts.Contains(node) : hosts.Contains(node));
         if (runsAsIntended) return null;
@@ -45,7 +47,8 @@ internal static class MoveValidator
         if (!settled.IsWanted[group.Index]) return $"it is disabled; start it with 'ocf resource enable {groupId}'";
         if (!settled.IsManaged[group.Index] || cluster.Properties.MaintenanceMode)
             return OperatorCommandForwarder.UnmanagedMessage;
-        // A group that runs on a node in maintenance cannot be stopped there. That does not hold back a clone.
+        // A group that runs on a node in maintenance cannot be stopped there, and so cannot move. A clone need not stop
+        // in one place to start in another, so neither this check nor that for a failed stop applies to it.
         var isClone = group.CloneOptions is not null;
         if ((hosts & settled.Maintenance) is { IsEmpty: false } inMaintenance && !isClone)
             return $"it runs on {cluster.NameOf(inMaintenance.Lowest)}, which is in maintenance";

@@ -9,8 +9,11 @@ namespace Ocf.Resources;
 /// <param name="before">The stable situation, as the coordinator knows it.</param>
 /// <remarks>
 /// A "loss" is one group that would be down or without a primary. An "outage" is the set of losses with the same
-/// diagnosis. <c>readiness</c> holds the known faults that make a fencing or a start fail. <c>doubtful</c> holds the
-/// members on which a start may or may not fail, so the verdict is unknown if the recovery depends on one of them.
+/// diagnosis.
+/// <para>
+/// <c>readiness</c> holds the known faults that make a fencing or a start fail. <c>doubtful</c> holds the members on
+/// which a start may or may not fail. If the recovery depends on such a member, the verdict is unknown.
+/// </para>
 /// </remarks>
 internal sealed class NodeFailureForecast(
     Situation before, NodeId failedNode, NodeId coordinatorNode, RecoveryReadiness readiness, DoubtfulNodes doubtful)
@@ -25,14 +28,17 @@ internal sealed class NodeFailureForecast(
     private const int OutageCauseCount = (int)OutageCause.Ticket + 1;
 
     /// <summary>
-    /// The limit on outages with their own diagnosis. Further losses are merged into one generic outage for each cause,
-    /// so the limit leaves room in the message for those.
+    /// The limit on outages with their own diagnosis. Further losses are merged into one generic outage for each cause.
+    /// The result holds at most <c>MaxOutages</c>, so this limit leaves room for all the generic outages.
     /// </summary>
     private const int MaxDistinctOutages = NodeSurvival.MaxOutages - OutageCauseCount;
 
     private ClusterConfiguration Cluster => before.Configuration;
 
-    /// <summary>Yields null after each unit of work that takes about as long as a plan, and then the result.</summary>
+    /// <summary>
+    /// Computes the forecast in steps, so that the caller can do other work between them. Yields null after each step,
+    /// which takes about as long as one plan. The last item is the result.
+    /// </summary>
     public IEnumerable<NodeSurvival?> Predict()
     {
         // Do not count on the witness for the members that reach it but would be refused its vote.
@@ -42,6 +48,8 @@ internal sealed class NodeFailureForecast(
         {
             MayRun = PredictPossibleHosts(), PromotionScores = PredictPromotionScores(), Quorum = quorum,
         };
+
+        // Simulate the failure, and run rounds of planning. The last round gives the situation after the recovery.
         var forecast = new Forecast(assumed) { Readiness = readiness };
         forecast.SimulateLoss(NodeSet.Of(failedNode));
         var after = before;
@@ -51,6 +59,7 @@ internal sealed class NodeFailureForecast(
             yield return null;
         }
 
+        // Explain each group that has not recovered.
         bool[] isLost = [.. Cluster.Groups.Select(group => IsDown(group, after) || LosesPrimary(group, after))];
         var diagnoser = new OutageDiagnoser(after, failedNode, isLost, readiness);
         var losses = new List<Loss>();
@@ -91,9 +100,13 @@ internal sealed class NodeFailureForecast(
             var namedLosses = sameDiagnosis.Take(remainingNameCount).ToList();
             var (cause, reason, remedy) = sameDiagnosis.Key;
             remainingNameCount -= namedLosses.Count;
-            if (sameDiagnosis.Count() == 1)
-                remedy =
-                    remedy.Replace(Diagnosis.ServicePlaceholder, sameDiagnosis.First().Id, StringComparison.Ordinal);
+            var isSingleService = sameDiagnosis.Count() == 1;
+            if (isSingleService)
+            {
+                var serviceId = sameDiagnosis.First().Id;
+                remedy = remedy.Replace(Diagnosis.ServicePlaceholder, serviceId, StringComparison.Ordinal);
+            }
+
             yield return new Outage(
                 cause, reason, remedy, sameDiagnosis.Count(),
                 [.. from loss in namedLosses where loss.IsDown select loss.Id],
@@ -130,9 +143,9 @@ internal sealed class NodeFailureForecast(
             .Any(each => IsActive(after, each.Members[0], isPromoted: true));
 
     /// <summary>
-    /// Returns for each resource the lost nodes that may still run it, as <see cref="LostNodeTracker"/> would know them
-    /// after the failure: the failed node is excluded where it has reported the resource stopped. Returns null, which
-    /// means any node, if the coordinator itself fails, because the next coordinator lacks the earlier reports.
+    /// Predicts <c>MayRun</c>, which lists for each resource the nodes that may still run it once they are lost. The
+    /// failed node is removed from the list of each resource that it has reported as stopped. If the coordinator itself
+    /// fails, the next coordinator lacks those reports. The result is then null, which means any node.
     /// </summary>
     private NodeSet[]? PredictPossibleHosts()
     {

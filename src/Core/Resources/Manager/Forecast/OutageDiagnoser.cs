@@ -128,6 +128,7 @@ internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[]
     /// <summary>Returns a diagnosis if no running instance of the group could be promoted; otherwise null.</summary>
     private Diagnosis? DiagnoseReplicas(ResourceGroup group)
     {
+        // Check every running instance of the clone. A group is represented by its first resource.
         foreach (var resource in group.SiblingsIn(Cluster.Groups).Append(group).Select(each => each.Members[0].Index))
         foreach (var node in after.Table.RunningOn(resource))
             // A negative score forbids the promotion.
@@ -156,6 +157,7 @@ internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[]
             if ((DiagnoseOperatorCommands(group, node) ?? DiagnoseNodeFaults(group, node)) is { } found)
                 return found;
         var remedyPrefix = allowed.Overlaps(Absent) ? $"{DescribeHowToBringBack(allowed & Absent)}, or " : "";
+        // No command or fault explains the loss, so look at why the scheduler keeps the group from each member.
         var bans = after.Members.Select(node => Explainer.Schedule.GetBanReason(group, node).Kind);
         if (bans.Contains(ReasonKind.InstanceLimit))
             return new(
@@ -196,19 +198,23 @@ internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[]
         foreach (var (index, id) in group.Members.Select(each => (each.Index, each.Id)))
         {
             var status = after.Table[node, index];
+            // The resource is banned from the node because its agent has answered "not installed".
             if (status is { Ban: not ResourceBan.None, Failed.ExitCode: AgentVerdict.NotInstalled })
                 return new(
                     OutageCause.MissingAgent, $"the agent of {id}, or a program that it needs, is missing on {name}",
                     $"install it, then run 'ocf resource refresh {id}'");
+            // The node refuses to start resources until it has a watchdog lease and has been unfenced.
             if (readiness.WouldRefuse(new PlannedAction(index, node, AgentAction.Start)))
                 return new(
                     OutageCause.Fencing,
                     $"{name} {(readiness.WithoutLease.Contains(node) ? "cannot use its watchdog" : "is not unfenced")}",
                     $"see the warnings of 'ocf status' on {name}");
-            // The resource's failures ban it from the node, keep it stopped or blocked, or its stop has failed.
-            if (Explainer.Schedule.GetBanReasonIfAvailable(group, node) == new Reason(ReasonKind.Failures, id)
-                || status.Demands is OnFail.Stop or OnFail.Block || status.State == ResourceState.StopFailed)
-                return CreateFailureDiagnosis(id, $"{id} has failed on {name}");
+            var isBannedByFailures =
+                Explainer.Schedule.GetBanReasonIfAvailable(group, node) == new Reason(ReasonKind.Failures, id);
+            // Demands is the on-fail policy that the resource's failure has triggered.
+            var isHeldByFailure =
+                status.Demands is OnFail.Stop or OnFail.Block || status.State == ResourceState.StopFailed;
+            if (isBannedByFailures || isHeldByFailure) return CreateFailureDiagnosis(id, $"{id} has failed on {name}");
         }
 
         // The last possible fault: another resource has failed there with on-fail=standby.

@@ -5,8 +5,9 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Simulates the planner, for example after an operator's command. It makes one plan after another, and treats each
-/// step as done as soon as it is planned. No action is sent.
+/// Predicts what the planner will do, for example after an operator's command. It makes one plan after another, and
+/// treats each step as done as soon as it is planned. No action is sent. A <see cref="Situation"/> is the planner's
+/// input, and its table holds the status of each resource on each node.
 /// </summary>
 internal static class PlanSimulator
 {
@@ -24,9 +25,10 @@ internal static class PlanSimulator
         // By resource: the nodes that it avoids because of remembered failures.
         var bans = situation.FailedBefore?.ToArray();
         var clearsFailures = command.Action is OperatorAction.Cleanup or OperatorAction.Refresh;
-        foreach (var resource in command.GetTargetResources(subject, situation.Configuration)
-            .Select(each => each.Index))
+        var targets = command.GetTargetResources(subject, situation.Configuration);
+        foreach (var resource in targets.Select(each => each.Index))
         {
+            // A restart is modelled as a failure whose recovery (Demands) is a restart.
             if (command.Action == OperatorAction.Restart)
                 foreach (var node in table.RunningOn(resource))
                     table.Set(node, resource, table[node, resource] with { Demands = OnFail.Restart });
@@ -53,7 +55,9 @@ internal static class PlanSimulator
         var groups = situation.Configuration.Groups;
         return situation with
         {
-            Standby = decisions.Emptied, Locked = decisions.Locked, Maintenance = decisions.Maintenance,
+            Standby = decisions.Emptied,
+            Locked = decisions.Locked,
+            Maintenance = decisions.Maintenance,
             IsWanted = [.. groups.Select(decisions.IsWanted)],
             EnabledMemberCounts = [.. groups.Select(decisions.CountEnabledMembers)],
             IsManaged = [.. groups.Select(decisions.IsManaged)],
@@ -72,10 +76,14 @@ internal static class PlanSimulator
         Situation situation, Action<Situation, Plan> onPlanned, Predicate<PlannedAction>? isRefused = null)
     {
         Invariant.That(situation.Members.Contains(situation.Reported));
+
+        // By group: the node that the latest plan chose for it. The rounds update this copy in place.
         var lastTargets = situation.LastTargets.ToArray();
         var plan = new Plan(situation.Configuration.Groups.Count);
         var scores = situation.PromotionScores?.Clone() as int?[,]
             ?? new int?[situation.Configuration.Resources.Count, situation.Configuration.Nodes.Count];
+
+        // Begin with no action in progress. An orphan is a deleted resource that still runs.
         situation = situation with
         {
             Pending = new PendingAction?[situation.Pending.Count], LastTargets = lastTargets, PromotionScores = scores,
@@ -97,11 +105,15 @@ internal static class PlanSimulator
             for (var i = 0; i < lastTargets.Length; i++) lastTargets[i] = plan.Targets[i] ?? lastTargets[i];
             if (isRefused is not null) plan.Actions.RemoveAll(isRefused);
             var endedOrphans = PlanOrphanStops(situation, plan);
+
+            // Hold back the actions that must wait for others under the order constraints of the previous revision.
             situation.PreviousOrder?.RemoveWaitingActions(plan.Actions, isStopping: static _ => false);
             if (plan.Actions.Count == 0 && endedOrphans.Length == 0) break;
+
             // Applying the batch limit costs extra rounds, so stop applying it once half of the rounds are used.
             if (round < MaxRounds / 2) ApplyBatchLimit(situation, plan.Actions);
             if (plan.Actions.Count > 0) onPlanned(situation, plan);
+
             var completedActions = plan.Actions.ToArray();
             foreach (var step in completedActions)
             {
@@ -172,8 +184,9 @@ internal static class PlanSimulator
     }
 
     /// <summary>
-    /// Advances a database's rolling restart after a promotion. In the stage Switching the old primary has no promotion
-    /// score. The promotion ends that stage, and the restart goes on to Following, where it waits for the standbys.
+    /// Advances a database's rolling restart after a promotion. The stage <c>Switching</c>, in which the primary role
+    /// moves to another copy, ends with that promotion. In the next stage, <c>Following</c>, the restart waits for the
+    /// standbys.
     /// </summary>
     private static Situation AdvanceDatabaseRestart(in Situation situation, int resource)
     {

@@ -12,16 +12,17 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class RecoveryReadiness(ManagerView view)
 {
-    // The results of the fence device checks, by device id. Failed holds the members whose last check failed. Unproven
-    // holds the nodes that are not trusted to use the device. A new failure makes all nodes unproven. A node is trusted
-    // again when it passes a check, and all nodes are when Failed becomes empty.
+    // The results of the fence device checks, by device id.
+    // - Failed: the members whose last check failed.
+    // - Unproven: the nodes that are not trusted to use the device. A new failure makes all nodes unproven. A node is
+    //   trusted again when it passes a check, and all nodes are trusted again when Failed becomes empty.
     private readonly SortedDictionary<string, (NodeSet Failed, NodeSet Unproven)> _devices =
         new(StringComparer.Ordinal);
 
     // This node's readiness. Its View is the view in which the coordinator last asked for it.
     private ReadinessReport _ownReport = new(ViewId.None, LacksLease: false, LacksStorage: false);
 
-    // The nodes that the last recovery declared lost, and that have not been members since this node started.
+    // The nodes that the last cluster recovery declared lost, and that have not been members since this node started.
     private NodeSet _declaredLost;
 
     // Whether this node lacks the lease that keeps its watchdog fed.
@@ -46,11 +47,14 @@ internal sealed class RecoveryReadiness(ManagerView view)
     public NodeSet WithoutVote { get; private set; }
 
     /// <summary>
-    /// The nodes that a cluster recovery (an operator's command after a permanent loss of quorum) has declared lost,
-    /// and that are not known to be back. With their old data they would stand down, or form a second cluster, so no
-    /// remedy may simply start them. A recovery removes the votes of the lost nodes, so a node that has votes again
-    /// counts as back. That test does not apply to a two-node cluster, where the lost node keeps its vote.
+    /// The nodes that a cluster recovery has declared lost, and that are not known to be back. A cluster recovery is an
+    /// operator's command after a permanent loss of quorum, and not the recovery of a resource.
     /// </summary>
+    /// <remarks>
+    /// The forecast must not advise starting these nodes: with their old data they would stand down, or form a second
+    /// cluster. A cluster recovery removes their votes, so a node that has votes again counts as back. In a two-node
+    /// cluster the lost node keeps its vote, so there the votes prove nothing.
+    /// </remarks>
     public NodeSet DeclaredLost => (_declaredLost & view.Configuration.MemberNodes)
         .Where(node => PairRules.RecoveryKeepsVotes(view.Configuration) || HasNoVotes(node));
 
@@ -146,14 +150,16 @@ internal sealed class RecoveryReadiness(ManagerView view)
         where IsSufficientForDeadNode(level) && CanAnyNodeUseAllDevices(level, executors)
         select level;
 
-    /// <summary>
-    /// Whether the level makes a dead node harmless. It does not if it relies on a watchdog that the node has not
-    /// armed, if it uses kdump (a dead node sends no crash dump), or if it leaves a resource able to do harm.
-    /// </summary>
-    private bool IsSufficientForDeadNode(FencingLevel level) =>
-        view.Configuration.WhyNoReset(level) is null
-        && !level.Devices.Any(device => device.IsKdump)
-        && AgentScopes.ExplainInsufficientLevel(view.Configuration, level) is null;
+    /// <summary>Whether fencing by this level makes a dead node harmless.</summary>
+    private bool IsSufficientForDeadNode(FencingLevel level)
+    {
+        var reliesOnUnarmedWatchdog = view.Configuration.WhyNoReset(level) is not null;
+        if (reliesOnUnarmedWatchdog) return false;
+        // A kdump device waits for the node's crash dump, which a dead node never sends.
+        if (level.Devices.Any(device => device.IsKdump)) return false;
+        var leavesResourceHarmful = AgentScopes.ExplainInsufficientLevel(view.Configuration, level) is not null;
+        return !leavesResourceHarmful;
+    }
 
     private bool CanAnyNodeUseAllDevices(FencingLevel level, NodeSet nodes)
     {
@@ -177,8 +183,9 @@ internal sealed class RecoveryReadiness(ManagerView view)
     }
 
     /// <summary>
-    /// Records a device check. Members check in turn, so after a device has died, most members' last check would still
-    /// be a success for many minutes. So when a member's check fails for the first time, no node is trusted any more.
+    /// Records a device check. When a member's check begins to fail, no node is trusted with the device any more. The
+    /// reason is that members check in turn: after a device has died, the last check of most members would still be a
+    /// success for many minutes.
     /// </summary>
     private void OnDeviceChecked(DeviceCheckEnded check)
     {

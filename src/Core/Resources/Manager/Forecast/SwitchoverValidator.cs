@@ -9,9 +9,11 @@ namespace Ocf.Resources;
 /// <remarks>
 /// The safety of writes does not depend on this check, since a database's agent verifies its copy itself. The check
 /// only spares clients an interruption that would be long or futile. Each <c>Why…</c> method returns the reason for a
-/// refusal, or null if it finds none. <c>decisions.WordOn</c> returns the operators' overrides for a group, such as its
-/// moves and bans.
+/// refusal, or null if it finds none. In those reasons, "it" is the resource group.
 /// </remarks>
+/// <param name="decisions">
+/// The operators' commands that are in force. <c>WordOn(groupId)</c> returns the group's moves, bans and switchover.
+/// </param>
 internal sealed class SwitchoverValidator(
     Situation situation, OperatorState decisions, OperatorAction action, string groupId)
 {
@@ -41,11 +43,11 @@ internal sealed class SwitchoverValidator(
         // Rank the nodes, best first. False sorts before true. The keys that use Copies are equal for all nodes if the
         // group has no database.
         var ranked = situation.Configuration.AllNodes.Select(node => node)
-            .OrderBy(PrimaryNodes.Contains)
-            .ThenBy(node => !RunsInstance(node))
-            .ThenBy(node => Copies?.Settings.IsNeverSync(NameOf(node)))
-            .ThenBy(node => Copies?.State.GetMissingSlots(node).Length)
-            .ThenBy(node => Copies?.SummarizeCopy(node).Lag ?? ulong.MaxValue)
+            .OrderBy(PrimaryNodes.Contains) // The current primary comes last.
+            .ThenBy(node => !RunsInstance(node)) // Prefer a node that runs an instance,
+            .ThenBy(node => Copies?.Settings.IsNeverSync(NameOf(node))) // that may be a synchronous standby,
+            .ThenBy(node => Copies?.State.GetMissingSlots(node).Length) // that lacks the fewest replication slots,
+            .ThenBy(node => Copies?.SummarizeCopy(node).Lag ?? ulong.MaxValue) // and that lags least.
             .ThenByDescending(node => situation.GetPromotionScore(resourceIndex, node))
             .ToList();
         return ranked.FirstOrDefault(node => !PrimaryNodes.Contains(node) && WhyRefused(node) is null, ranked[0]);
@@ -111,8 +113,8 @@ internal sealed class SwitchoverValidator(
     {
         if (PrimaryNodes.IsEmpty) return "it has no primary; 'ocf status' shows what it waits for";
         if (!situation.Members.Contains(node)) return $"{NameOf(node)} is no member";
-        if (((PrimaryNodes + node) & situation.Maintenance) is { IsEmpty: false } inMaintenance)
-            return $"{NameOf(inMaintenance.Lowest)} is in maintenance";
+        var inMaintenance = (PrimaryNodes + node) & situation.Maintenance;
+        if (!inMaintenance.IsEmpty) return $"{NameOf(inMaintenance.Lowest)} is in maintenance";
         var runsStandby = _group.Members.Take(situation.GetEnabledMemberCount(_group))
             .All(each => situation.Table[node, each.Index].State == ResourceState.Started);
         if (!runsStandby) return $"no standby runs on {NameOf(node)}; see 'ocf why {groupId}'";
@@ -136,11 +138,14 @@ internal sealed class SwitchoverValidator(
         var after = Simulate(node).After;
         if (MoveValidator.WhyNotMoved(after, groupId, node, isAway: false) is { } why) return why;
         if (action == OperatorAction.ForcePromote || !after.Quorate) return null;
-        // A finished switchover leaves no preferred node behind. So simulate again with the decisions from before the
-        // command, and check that the node keeps the role.
+
+        // During a switchover the node is preferred, but that preference ends with the switchover. So simulate again
+        // with the decisions from before the command, and check that the node keeps the role.
         var afterSwitchover = WithDatabaseState(
             PlanSimulator.ApplyDecisions(decisions, after), state => GetStateAfterSwitchover(state, node));
-        if (DryRun.SimulateSituation(afterSwitchover).After.HomesOf(_group).Contains(node)) return null;
+        var finalPrimaryNodes = DryRun.SimulateSituation(afterSwitchover).After.HomesOf(_group);
+        if (finalPrimaryNodes.Contains(node)) return null;
+
         // Unsteady holds the nodes that resources avoid, for one of the reasons in the message.
         return situation.Unsteady.Contains(node)
             ? $"{NameOf(node)} is degraded, has a full disk, or was fenced repeatedly, so it would not keep the role"

@@ -5,12 +5,16 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Predicts how well this site could run the resources of one arbitrated ticket, whether or not it holds the ticket.
-/// A <see cref="TicketBinding"/> ties one resource to the ticket; a resource is "missing" if it does not run.
+/// An arbitrated ticket is one that an arbiter leases to one site at a time.
 /// </summary>
 /// <remarks>
-/// An arbitrated ticket is one that an arbiter leases to one site at a time. The result, a <see cref="TicketUse"/>,
-/// tells how many resources would be missing here (the shortfall), and whether the ticket may move to a better site.
-/// The ticket is "pinned" if it must stay at this site, however badly the site serves it.
+/// The result, a <see cref="TicketUse"/>, lets the sites decide whether the ticket should move to a better one. Terms:
+/// <list type="bullet">
+/// <item>A <see cref="TicketBinding"/> ties one resource to the ticket.</item>
+/// <item>A resource is <i>missing</i> if it does not run. The <i>shortfall</i> is the number of missing ones.</item>
+/// <item>The site <i>serves</i> the ticket if no enabled resource of the ticket is missing now.</item>
+/// <item>The ticket is <i>pinned</i> if it must stay at this site, even if the site does not serve it.</item>
+/// </list>
 /// </remarks>
 /// <param name="plan">The plan that was made from <c>situation</c>.</param>
 internal sealed class TicketForecast(string ticket, Situation situation, Plan plan)
@@ -33,9 +37,9 @@ internal sealed class TicketForecast(string ticket, Situation situation, Plan pl
     private ClusterConfiguration Cluster => situation.Configuration;
 
     /// <summary>
-    /// Whether the ticket must stay at this site: an operator is working on it, the cluster file makes a resource wait
-    /// for an operator, or the site could not release the ticket. In the last case a handover would only stop what
-    /// still runs.
+    /// Whether the ticket must stay at this site. That is so while an operator is working on the site, or a resource
+    /// waits for an operator. It is also so if the site could not release the ticket, because a node is unfenced or a
+    /// stop has failed. A handover would then only stop the resources that still run.
     /// </summary>
     private bool IsPinned =>
         IsOperatorAtWork || HasUnfencedNodes || _bindings.Select(GroupOf).Any(NeedsOperator);
@@ -51,25 +55,18 @@ internal sealed class TicketForecast(string ticket, Situation situation, Plan pl
             or ObstacleKind.RunsTwice or ObstacleKind.RanTwice or ObstacleKind.ShutdownLock;
 
     /// <summary>Returns how well this site serves the ticket, or would.</summary>
-    /// <param name="keepsFailing">If true, the planner's next attempt is not assumed to succeed.</param>
+    /// <param name="keepsFailing">
+    /// Whether the ticket's resources fail repeatedly here, so that their next start is not assumed to succeed.
+    /// </param>
     public TicketUse Evaluate(bool keepsFailing)
     {
         var missingNow = FindMissing(situation.Table);
         var isServing = !missingNow.Exists(IsEnabled);
-        // If the site does not serve the ticket now, predict what would be missing if it held all arbitrated tickets.
-        // All are assumed, because a resource may need two tickets.
-        var predictedMissing =
-            isServing ? missingNow : PredictMissing(situation, Cluster.ArbitratedTickets.Select(each => each.Id));
+        var predictedMissing = isServing ? missingNow : PredictMissingWithTicket();
 
-        // The resources of two tickets may also exclude each other, so try this ticket alone and use the better result.
-        if (!isServing && predictedMissing.Count > 0 && Cluster.ArbitratedTickets.Count > 1)
-        {
-            var missingWithThisTicketOnly = PredictMissing(situation, [ticket]);
-            if (missingWithThisTicketOnly.Count < predictedMissing.Count) predictedMissing = missingWithThisTicketOnly;
-        }
-
-        // While probes are pending, no resource is blamed and the ticket stays.
-        if (predictedMissing.Count > 0 && Array.Exists(plan.Obstacles, each => each.Kind == ObstacleKind.WaitsForProbe))
+        // While probes are pending, the prediction is uncertain. So name no resource, and do not let the ticket move.
+        var awaitsProbes = Array.Exists(plan.Obstacles, each => each.Kind == ObstacleKind.WaitsForProbe);
+        if (predictedMissing.Count > 0 && awaitsProbes)
             return new TicketUse(ticket, GetShortfall(predictedMissing), IsServing: isServing);
 
         // The ticket may move away only if this site holds it, does not serve it, and has not pinned it.
@@ -87,17 +84,29 @@ internal sealed class TicketForecast(string ticket, Situation situation, Plan pl
         return new TicketUse(ticket, shortfall, resourceToName?.Resource.Id ?? "", isServing, shouldMove);
     }
 
+    /// <summary>Returns the resources that would still be missing if this site held the ticket.</summary>
+    private List<TicketBinding> PredictMissingWithTicket()
+    {
+        // First assume that the site holds all arbitrated tickets, because a resource may need two of them.
+        var missingWithAll = PredictMissing(situation, Cluster.ArbitratedTickets.Select(each => each.Id));
+        if (missingWithAll.Count == 0 || Cluster.ArbitratedTickets.Count <= 1) return missingWithAll;
+
+        // The resources of two tickets may also exclude each other, so try this ticket alone and use the better result.
+        var missingWithThisOnly = PredictMissing(situation, [ticket]);
+        return missingWithThisOnly.Count < missingWithAll.Count ? missingWithThisOnly : missingWithAll;
+    }
+
     private static string GetResourceOrCloneId(TicketBinding binding) =>
         binding.Resource.Instance?.Owner.Id ?? binding.Resource.Id;
 
     /// <summary>
-    /// Returns the number of missing resources, or <c>Unusable</c> if all are missing. There is one exception. A
-    /// resource that runs but is not promoted counts as missing, but its agent may report a promotion score only once
-    /// the site has the ticket. So unless the ticket is pinned, such a resource keeps the site usable as a last resort.
+    /// Returns the number of missing resources, or <c>Unusable</c> if this site can run none of them.
     /// </summary>
     private int GetShortfall(List<TicketBinding> missing)
     {
         var areAllMissing = missing.Count > 0 && missing.Count == _bindings.DistinctBy(GetResourceOrCloneId).Count();
+        // A resource that runs but is not promoted counts as missing. However, its agent may offer promotion only once
+        // the site has the ticket. So unless the ticket is pinned, such a resource keeps the site usable.
         var isUnusable = areAllMissing && (IsPinned || !missing.Exists(HasRunningInstance));
         // Unusable is the largest value, so a real count is capped just below it.
         return isUnusable ? TicketUse.Unusable : Math.Min(missing.Count, TicketUse.Unusable - 1);
@@ -131,6 +140,7 @@ internal sealed class TicketForecast(string ticket, Situation situation, Plan pl
             Tickets = [.. grantedTickets.Select(id => new TicketState(id, Granted: true, Standby: false))
                 .UnionBy(situation.Tickets, each => each.Id)],
         };
+        // Simulate planning rounds until nothing is left to do, and examine the last state.
         return FindMissing(PlanSimulator.RunRounds(next, static (_, _) => { }).Last().Table);
     }
 

@@ -81,8 +81,8 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     public bool HasLeft { get; private set; }
 
     /// <summary>
-    /// Whether a new incarnation follows, because the node leaves only for <see cref="QuorumEnding"/> or a lack of disk
-    /// space.
+    /// Whether a new incarnation follows the leave. That is so if the node leaves for lack of disk space, or because
+    /// other members leave and its watchdog would reset it without their votes (<see cref="QuorumEnding"/>).
     /// </summary>
     public bool Restarts { get; set; }
 
@@ -117,6 +117,7 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
         get
         {
             if (IsLeaving) yield return LeavingFinding.Of();
+            // The members have stored the detach, but they are no majority, which this node needs in order to exit.
             var isDetachBlocked = _leavesResourcesRunning && !IsDetached && IsDetachStoredInView;
             if (isDetachBlocked)
                 yield return MayHaveStartedWatchdog ? KeepsWatchdogFinding.Of() : NeedsMajorityFinding.Of();
@@ -193,6 +194,7 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
                 break;
             case ResourcesLeftRunning leftRunning:
                 _awaitsProbes = false;
+                // The instances are null if the node does not detach: nothing runs, or something must still stop.
                 _leavesResourcesRunning = leftRunning.Instances is not null;
                 break;
             case StorageChanged changed:
@@ -201,6 +203,7 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
             case StorageUnused:
                 _isStorageUnused = true;
                 break;
+            // A confirmation by a majority is final, so a later one must not replace it.
             case DetachRecorded recorded when !IsKnownToMajority:
                 _detachConfirmation = recorded;
                 break;

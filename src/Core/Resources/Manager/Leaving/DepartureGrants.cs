@@ -5,12 +5,13 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Decides on the coordinator when each leaving member may go. Its state lasts for one view. A member whose vote is
-/// needed for quorum waits for the other leaving members, because without quorum their resources would stop in no
-/// order, and a watchdog would reset them meanwhile (scenario <c>a-shutdown-of-all-nodes-lets-a-slow-stop-end</c>).
+/// needed for quorum waits for the other leaving members. Otherwise they would lose quorum while they are still
+/// stopping their resources: the resources would stop in the wrong order, and watchdogs would reset the nodes
+/// (scenario <c>a-shutdown-of-all-nodes-lets-a-slow-stop-end</c>).
 /// </summary>
 /// <remarks>
-/// A member is drained once it runs nothing. It is detached once it is ready to exit with resources running. Either way
-/// it passes through the stages of <c>LeaveProgress</c>:
+/// A leaving member is "drained" once it runs nothing. A member that leaves its resources running is first "detaching",
+/// and is "detached" once it is ready to exit. A drained or detached member passes through three stages:
 /// <list type="number">
 /// <item>Detected: <see cref="Advance"/> finds it drained or detached, and sets a timer for one token timeout.</item>
 /// <item>Ready: that timer has fired.</item>
@@ -25,7 +26,7 @@ internal sealed class DepartureGrants(
     /// </summary>
     private static readonly TimeSpan StuckTimeout = TimeSpan.FromSeconds(40);
 
-    // Gives the deciding vote to the members that stay, before a member that has it leaves.
+    // If a leaving member has the vote that breaks a tie, hands that vote to the members that stay.
     private VoteHandover _handover = new(view);
 
     // The progress of the leaving members that run nothing, and of those that leave resources running.
@@ -41,7 +42,7 @@ internal sealed class DepartureGrants(
     // Whether StuckTimeout has expired in this view.
     private bool _hasStuckTimeoutExpired;
 
-    /// <summary>Asks the members to leave that an operator has locked out of the cluster.</summary>
+    /// <summary>The helper that makes a member leave if an operator has locked it out of the cluster.</summary>
     public LockedNodeEvictor Locked => lockedNodeEvictor;
 
     /// <summary>Tracks the members that leave only because the quorum ends, and that restart at once.</summary>
@@ -53,7 +54,7 @@ internal sealed class DepartureGrants(
     /// </summary>
     public Func<Effects, bool> MayEndQuorum { get; set; } = _ => true;
 
-    /// <summary>The members that the nodes ready to go are waiting for.</summary>
+    /// <summary>The members whose progress currently delays the leave of another member.</summary>
     public NodeSet AwaitedNodes { get; private set; }
 
     /// <summary>The members at the ready stage. A detached one counts only while it still reports that state.</summary>
@@ -88,6 +89,7 @@ internal sealed class DepartureGrants(
         {
             if (!IsDrained(node)) continue;
             _drained.Detected += node;
+            // NodeDeparted informs fencing. DepartureKnown is the timer after which the node is ready.
             effects.Raise(new NodeDeparted(node));
             effects.After(view.Configuration.Timing.Token, new DepartureKnown(view.Id, node));
         }
@@ -125,6 +127,7 @@ internal sealed class DepartureGrants(
                 return;
         }
 
+        // IsHead: this node is the view's oldest member, which it stays even without quorum.
         Invariant.That(view.IsHead && _drained.Detected.Contains(_drained.Ready));
         GrantDueLeaves(effects);
     }
@@ -155,28 +158,28 @@ internal sealed class DepartureGrants(
     {
         // The other members that have no permission to go yet.
         var remaining = view.Members - _drained.Granted - _detached.Granted - node;
-        // Wait for the nodes that are detaching, because they need a majority to store their detach. In a two-node
-        // cluster, one node alone is no majority.
-        var awaited = reports.Detaching & remaining;
         if (MustWaitForReturn(node, remaining, effects) is { } mustWait) return mustWait;
 
-        // Count no drained member as staying, so that all drained members go together. Otherwise the first to go could
-        // be back before the last has gone. They would then lose quorum, and have to leave again before their watchdogs
-        // reset them (scenario a-restart-of-most-watchdog-nodes-ends).
+        // No drained member counts as staying, so that all drained members go together. Otherwise the first to go could
+        // restart and be back before the last has gone. The restarted members would then lose quorum, and have to leave
+        // again before their watchdogs reset them (scenario a-restart-of-most-watchdog-nodes-ends).
         var staying = (remaining - _drained.Detected) & view.Configuration.MemberNodes;
         var voteRecipients = staying - reports.Leaving - _warnedOfQuorumEnd;
         if (_handover.MustDelayLeave(staying, voteRecipients, effects)) return true;
         var endsQuorum =
             view.LastQuorumDecision is { Quorate: true } && !view.Quorum.WouldHaveQuorum(view.Configuration, staying);
-        if (endsQuorum)
+        if (!endsQuorum)
         {
-            // Keep the quorum until every member that leaves, or must leave with the quorum, is ready to go too.
-            WarnOfQuorumEnd(remaining - reports.Leaving - _warnedOfQuorumEnd, effects);
-            awaited = ((reports.Leaving | _warnedOfQuorumEnd) & remaining) - ReadyToGo;
-            if (awaited.IsEmpty) return !MayEndQuorum(effects);
+            // Wait only for the nodes that are detaching, because they need a majority to store their detach. In a
+            // two-node cluster, one node alone has quorum but is no majority.
+            return TryWaitFor(reports.Detaching & remaining, effects);
         }
 
-        return TryWaitFor(awaited, effects);
+        // Keep the quorum until every member that leaves, or must leave with the quorum, is ready to go too.
+        WarnOfQuorumEnd(remaining - reports.Leaving - _warnedOfQuorumEnd, effects);
+        var notYetReady = ((reports.Leaving | _warnedOfQuorumEnd) & remaining) - ReadyToGo;
+        if (notYetReady.IsEmpty) return !MayEndQuorum(effects);
+        return TryWaitFor(notYetReady, effects);
     }
 
     /// <summary>

@@ -4,8 +4,9 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// On the coordinator, asks each member that an operator has locked to leave once it runs nothing (paper 4.2.3). A
-/// locked member stays, as in standby, while the others need its vote: without quorum no operator could unlock it.
+/// On the coordinator, asks each locked member to leave once it runs nothing (paper 4.2.3). An operator locks a node to
+/// keep it out of the cluster. But a locked member stays, as in standby, while the others need its vote: without quorum
+/// no operator could unlock it.
 /// </summary>
 /// <remarks>
 /// A locked node that starts is allowed to join, and is then asked to leave again. A node that was kept out could not
@@ -20,10 +21,10 @@ internal sealed class LockedNodeEvictor(ManagerView view, OperatorDecisions deci
     private NodeSet? _rollCallReplies;
     private ulong _rollCallNumber;
 
-    /// <summary>Whether a locked member has yet to leave, or a roll call for its leave is open.</summary>
+    /// <summary>Whether a member was asked to leave in this view, or a roll call is open.</summary>
     public bool IsInProgress => !_askedToLeave.IsEmpty || _rollCallReplies is not null;
 
-    /// <summary>The locked members that have not been asked to leave yet.</summary>
+    /// <summary>The locked members that have yet to be asked to leave. Nodes in maintenance are not asked.</summary>
     public NodeSet PendingNodes => view.Configuration.Properties.MaintenanceMode
         ? NodeSet.Empty
         : (decisions.State.Locked & view.Members) - decisions.State.Maintenance - _askedToLeave;
@@ -36,17 +37,20 @@ internal sealed class LockedNodeEvictor(ManagerView view, OperatorDecisions deci
 
     /// <summary>
     /// Asks a locked member that runs nothing to leave, if the other members keep their quorum. The view may still list
-    /// a member that has just died, so the coordinator first holds a roll call: it asks the other members whether they
-    /// stay (scenario <c>a-lock-does-not-count-on-a-member-that-has-just-died</c>). The first call of this method
-    /// starts the roll call, and later calls evaluate the replies. A leave cannot be undone, so the lock must be
-    /// committed first (scenario <c>a-locked-node-leaves-only-when-it-runs-nothing</c>).
+    /// a member that has just died. So the first call of this method starts a roll call, which asks the other members
+    /// whether they stay, and later calls evaluate the replies
+    /// (scenario <c>a-lock-does-not-count-on-a-member-that-has-just-died</c>).
     /// </summary>
     public void OnDrained(NodeId node, Effects effects)
     {
         Invariant.That(reports.AreComplete && PendingNodes.Contains(node));
         var remaining = (view.Members & view.Configuration.MemberNodes) - reports.Leaving - _askedToLeave - node;
-        if (!view.Quorum.WouldHaveQuorum(view.Configuration, remaining) || !decisions.TryEnsureCommitted(effects))
-            return;
+        if (!view.Quorum.WouldHaveQuorum(view.Configuration, remaining)) return;
+
+        // A leave cannot be undone, so the lock must be committed first
+        // (scenario a-locked-node-leaves-only-when-it-runs-nothing).
+        if (!decisions.TryEnsureCommitted(effects)) return;
+
         if (_rollCallReplies is not { } replied)
         {
             _rollCallReplies = NodeSet.Empty;
@@ -70,10 +74,10 @@ internal sealed class LockedNodeEvictor(ManagerView view, OperatorDecisions deci
         Invariant.That(input.Event is MemberStays or RollCallOver);
         var before = _rollCallReplies;
         if (input.Event is RollCallOver over && over.Number == _rollCallNumber) _rollCallReplies = null;
-        if (input.Event is MemberStays stays && stays.Number == _rollCallNumber
-            && view.IsReportToThisHead(input.From, stays.View))
-            // If no roll call is open, the set is null and stays null.
-            _rollCallReplies += input.From;
+        var isReplyToLatestRollCall = input.Event is MemberStays stays && stays.Number == _rollCallNumber
+            && view.IsReportToThisHead(input.From, stays.View);
+        // If the roll call has already ended, the set is null, and adding to it leaves it null.
+        if (isReplyToLatestRollCall) _rollCallReplies += input.From;
         return _rollCallReplies != before;
     }
 }
@@ -106,6 +110,6 @@ public sealed partial record LockedOut(ViewId View) : Message
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>This node begins to leave because it is locked. Sent to the log.</summary>
+/// <summary>Reports, for the node's log, that this node begins to leave because it is locked.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LockObeyed : Event;

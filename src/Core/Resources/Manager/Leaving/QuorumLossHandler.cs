@@ -23,8 +23,8 @@ internal sealed class QuorumLossHandler(ManagerView view)
     private long _lossNumber;
 
     /// <summary>
-    /// The delay before self-fencing. It allows for several views to form, and for a configuration change that restarts
-    /// all nodes.
+    /// The delay before self-fencing: two grace periods for a lost node (<c>Timing.Patience</c>), plus the time to
+    /// agree on a view. It allows for several views to form, and for a configuration change that restarts all nodes.
     /// </summary>
     private TimeSpan SelfFenceDelay => 2 * view.Configuration.Timing.Patience + view.Configuration.Timing.Consensus;
 
@@ -45,28 +45,35 @@ internal sealed class QuorumLossHandler(ManagerView view)
     }
 
     /// <summary>
-    /// Powers this node off with its next fencing level. If the node still runs when the timer fires again, that
-    /// attempt has failed.
+    /// Tries to power this node off. Each attempt uses the node's next fencing level (a set of devices that fence it
+    /// together), and sets the timer again. If the node still runs when that timer fires, the attempt has failed.
     /// </summary>
     public void OnSelfFenceDue(SelfFenceDue due, Effects effects)
     {
         Invariant.That(due.Loss <= _lossNumber);
-        if (due.Loss != _lossNumber || _wasQuorateAtLastDecision || !IsFencePolicyActive) return;
+        var isTimerOfEarlierLoss = due.Loss != _lossNumber;
+        var hasRegainedQuorum = _wasQuorateAtLastDecision;
+        if (isTimerOfEarlierLoss || hasRegainedQuorum || !IsFencePolicyActive) return;
+
         // Only levels that cut the power count. A watchdog needs no request: it resets a node without quorum by itself.
         var level = view.Configuration.LevelsOf(view.Self)
             .Where(each => each.Devices.All(device => device is { IsWatchdog: false, Cuts: FencingScope.Power }))
             .ElementAtOrDefault(due.Attempt);
-        if (level is null) return;
-        // Call only the level's power switches, and skip its heuristics. Heuristics keep a node like this one from
-        // fencing healthy peers, and must not keep it from fencing itself.
+        if (level is null) return; // No level is left to try.
+
+        // Call only the level's power switches, and skip its heuristics. A heuristic is a test that keeps an isolated
+        // node from fencing healthy peers. It must not keep that node from fencing itself.
         foreach (var device in level.Switches)
             effects.Ask(
                 new PowerCall(due.Loss, device, view.Self, PowerAction.Off, device.Timeout),
-                view.Configuration.Timing.Token);
+                staleAfter: view.Configuration.Timing.Token);
         effects.After(level.Timeout, due with { Attempt = due.Attempt + 1 });
     }
 
-    /// <summary>One finding for each zone whose own quorum this partition has while it lacks the cluster's.</summary>
+    /// <summary>
+    /// The findings (notices in the status) for a partition that lacks the cluster's quorum: one for each zone whose
+    /// own quorum the partition still has.
+    /// </summary>
     public IEnumerable<Finding> Findings =>
         from zone in ZoneQuorum.GetOrCreate(view.Configuration).ScopedGroups.Select(each => each.QuorumScope).Distinct()
         where !view.IsQuorate && view.Configuration.MemberNodes.Contains(view.Self)

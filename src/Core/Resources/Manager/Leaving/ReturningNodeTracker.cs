@@ -4,8 +4,9 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Tracks the nodes that leave only because of <see cref="QuorumEnding"/>, and restart at once. Every member tracks
-/// them, because the coordinator may be one of them.
+/// Tracks the nodes that leave the cluster only to restart at once, so that the members expect them back. A node does
+/// that on <see cref="QuorumEnding"/>: other nodes are leaving, and its watchdog would reset it once quorum is gone.
+/// Every member tracks the returning nodes, because the coordinator may be one of them.
 /// </summary>
 internal sealed class ReturningNodeTracker(ManagerView view)
 {
@@ -16,6 +17,7 @@ internal sealed class ReturningNodeTracker(ManagerView view)
     private readonly List<ReturnOverdue> _awaited = [];
     private ViewId _announcedInView;
 
+    /// <summary>The nodes that are expected back, and are still in the configuration.</summary>
     public NodeSet Nodes =>
         _awaited.Aggregate(NodeSet.Empty, (nodes, entry) => nodes + entry.Node) & view.Configuration.MemberNodes;
 
@@ -37,6 +39,7 @@ internal sealed class ReturningNodeTracker(ManagerView view)
                 effects.After(RejoinTimeout, entry);
     }
 
+    /// <summary>Begins to wait for a node that announces its return, or stops when the wait has timed out.</summary>
     public void Handle(NodeId from, Event @event)
     {
         if (@event is ReturnOverdue overdue) _awaited.Remove(overdue);

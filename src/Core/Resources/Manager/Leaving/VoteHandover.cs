@@ -26,7 +26,8 @@ internal sealed class VoteHandover(ManagerView view)
     /// <param name="recipients">The members of the next view that are not leaving too.</param>
     public bool MustDelayLeave(NodeSet remaining, NodeSet recipients, Effects effects)
     {
-        // Delay nothing after the timeout, or if there is no quorum to keep, or no special quorum rules apply.
+        // Delay nothing after the timeout, or if there is no quorum to keep. Rules is null if only the plain majority
+        // or two-node applies, and then there is no deciding vote.
         if (_isOverdue || view is not { LastQuorumDecision.Quorate: true, Quorum.Rules: { } rules }) return false;
         if (_isInProgress) return true;
         if (remaining.Contains(view.Members & view.Configuration.MemberNodes)) return false; // Only remote nodes leave.

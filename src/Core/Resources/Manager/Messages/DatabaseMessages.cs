@@ -12,8 +12,8 @@ namespace Ocf.Resources;
 /// <param name="IsFull">A disk of the primary is full, so writes fail.</param>
 /// <param name="Procedure">The latest restart, restore, upgrade or undo; null if there has been none.</param>
 /// <param name="UndoneInPart">
-/// Where the data is, if the undoing of an upgrade was cancelled halfway; otherwise null. See
-/// <see cref="DatabaseCopies.UndoneInPart"/>.
+/// Null unless the undoing of an upgrade was cancelled halfway. It then holds the server version and the paths at which
+/// the data is. See <see cref="DatabaseCopies.UndoneInPart"/>.
 /// </param>
 [Wire]
 internal sealed partial record DatabaseSummary(
@@ -28,7 +28,7 @@ internal sealed partial record DatabaseSummary(
     [Since(FeatureLevel.VerifiedRestores)] ServerPlace? UndoneInPart = null);
 
 /// <summary>The status of a database's latest procedure: a restart, a restore, an upgrade or its undoing.</summary>
-/// <param name="Awaited">The nodes for which its stage waits.</param>
+/// <param name="Awaited">The names of the nodes for which the current stage waits.</param>
 /// <param name="IsCheckOnly">True for a dry run, which ends after the checking stage.</param>
 /// <param name="Failure">Why the procedure has failed; empty if it has not.</param>
 /// <param name="Result">The result of a restore that has replaced the data.</param>
@@ -55,12 +55,15 @@ internal sealed partial record ProcedureSummary(
     {
         DatabaseTask.Restart => "restart",
         DatabaseTask.Restore => $"restore to {Goal.FormatRestoreTarget()}",
+        // Goal.Place holds the version and the paths with which the database will run after an upgrade or its undoing.
         DatabaseTask.Upgrade => $"upgrade to version {Goal.Place?.Version}",
         _ => $"return to version {Goal.Place?.Version}",
     };
 
     /// <summary>What the procedure is doing now, or why it failed, for status output.</summary>
-    public string Activity => Failure != "" ? $"failed: {Failure}" : Stage switch
+    public string Activity => Failure != "" ? $"failed: {Failure}" : DescribeStage();
+
+    private string DescribeStage() => Stage switch
     {
         DatabaseStage.Checking when Goal.Task == DatabaseTask.Restore =>
             $"checking the backup and its WAL on {AwaitedNodesText}",
@@ -96,7 +99,8 @@ internal sealed partial record ProcedureSummary(
 /// clients would not know a new <c>CopyPhase</c> for them.
 /// </param>
 /// <param name="Facts">
-/// Details of a running server. Here, its <c>Slots</c> lists the primary's logical slots that this copy lacks.
+/// Details of a running server. In this summary, <c>Facts.Slots</c> lists the primary's logical slots that this copy
+/// lacks. <c>Facts.Pending</c> lists the changed settings that wait for a restart.
 /// </param>
 [Wire]
 internal sealed partial record CopySummary(

@@ -9,9 +9,8 @@ namespace Ocf.Resources;
 /// The remaining seconds when this value was last written. Zero means that the expiry date applies instead of a
 /// countdown, as it does before protocol level 4.
 /// </param>
-/// <param name="Epoch">
-/// With <paramref name="Change"/>, the version of the operator state in which the countdown began.
-/// </param>
+/// <param name="Epoch">The epoch part of the version of the operator state in which the countdown began.</param>
+/// <param name="Change">The change counter of that version.</param>
 [Wire, ReleasedAt(3)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct Lifetime(
@@ -42,7 +41,8 @@ public readonly partial record struct Lifetime(
         var remaining = Banned is { } node
             ? overrides with { Banned = overrides.Banned - node }
             : overrides with { Preferred = null };
-        // Moving is the node of a move or ban whose outcome is still being checked. That check ends with it.
+        // overrides.Moving is the node of a move or ban whose outcome is still being checked. If that is the expiring
+        // move or ban, stop checking it.
         var nodeOfMoveOrBan = Banned ?? overrides.Preferred;
         var endsMoveInProgress = overrides.Moving == nodeOfMoveOrBan;
         return endsMoveInProgress ? remaining with { Moving = null } : remaining;

@@ -14,14 +14,17 @@ public sealed record AskAgainDue(ViewId View) : Alarm;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record DeadtimeOver(int Turn = 0) : Alarm;
 
-/// <summary>The timer for the next moment at which a date rule may change its result.</summary>
+/// <summary>
+/// The timer for the next moment at which a date rule may change its result. As a <see cref="DatedAlarm"/>, it carries
+/// the wall-clock time at which it fired.
+/// </summary>
 /// <param name="Changes">How often the configuration had changed in this incarnation when the timer was set.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record DateDue(long Changes) : DatedAlarm;
 
 /// <summary>
-/// The timer after which a move or ban may have expired. <c>Epoch</c> and <c>Change</c> identify the version of the
-/// operator state.
+/// The timer after which an operator's move or ban may have expired. <c>Epoch</c> and <c>Change</c> identify the
+/// version of the stored operator commands for which the timer was set.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LifetimeDue(ulong Epoch, ulong Change) : DatedAlarm;
@@ -33,7 +36,10 @@ public sealed record LifetimeDue(ulong Epoch, ulong Change) : DatedAlarm;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record DepartureKnown(ViewId View, NodeId Node) : Alarm;
 
-/// <summary>The timer that ends the <c>shutdown-lock-limit</c> of a group's placement lock.</summary>
+/// <summary>
+/// The timer that ends a shutdown lock after <c>shutdown-lock-limit</c>. Such a lock keeps a resource group from
+/// moving away from a node that was shut down cleanly.
+/// </summary>
 /// <param name="Number">Identifies the timer, so that it cannot expire a later lock of the same group.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ShutdownLockExpired(string Group, long Number) : Alarm;
@@ -65,13 +71,17 @@ public sealed record CommandOverdue(long Id) : Alarm;
 public sealed record ViewLasted(ViewId View, bool IsPatienceOver) : Alarm;
 
 /// <summary>
-/// The timer after which a node has shown signs of degradation, or has been free of them, for long enough.
-/// <c>Change</c> is the number of times that the signs had appeared or vanished. A later change makes the timer stale.
+/// The timer after which a node counts as degraded, or as healthy again, because its signs of degradation have been
+/// present or absent for long enough. <c>Change</c> is how often the signs had appeared or vanished when the timer was
+/// set. A later change makes the timer stale.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ConditionLasted(NodeId Node, long Change) : Alarm;
 
-/// <summary>The timer for computing the next plan of the <see cref="SurvivalSurvey"/>.</summary>
+/// <summary>
+/// The timer for computing the next plan of the <see cref="SurvivalSurvey"/>, which predicts for each member whether
+/// the services would survive its failure.
+/// </summary>
 internal sealed record SurveyDue : Alarm;
 
 /// <summary>The timer for checking whether a <see cref="GetSurvival"/> request has timed out.</summary>

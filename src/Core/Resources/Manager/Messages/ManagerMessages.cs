@@ -44,8 +44,8 @@ public sealed partial record MemberReportWanted(ViewId View) : Message
 
 /// <summary>
 /// Forwards an operator's command from the node that received it to the coordinator. The sender repeats it until it is
-/// confirmed. Within a view, the coordinator recognises a repetition by its id. In a later view, the repetition is
-/// needed, because the new coordinator may not know the command.
+/// confirmed. Within a view, the coordinator recognises a repetition by its id. The sender also repeats it after a
+/// change of view, because the new coordinator may not know the command.
 /// </summary>
 /// <param name="View">
 /// The sender's view. A leave command goes to the leaving node itself, whatever view that is in.
@@ -54,13 +54,16 @@ public sealed partial record MemberReportWanted(ViewId View) : Message
 /// <param name="After">
 /// The id of the preceding unconfirmed command, which the coordinator must accept first; 0 if there is none.
 /// </param>
-/// <param name="Once">The idempotency key. See <see cref="OrderGiven"/>.</param>
+/// <param name="Once">The idempotency key: a second command with the same key is not carried out again.</param>
 /// <param name="Until">When a move or ban ends by itself, in seconds since 1970; zero for never.</param>
 /// <param name="MayBeVetoed">
 /// For a leave: clients may veto it. Absent at protocol level 1, which cannot report a veto.
 /// </param>
 /// <param name="Seconds">For a leave: the timeout for the answer; zero for the default.</param>
-/// <param name="IsRetry">See <see cref="OrderGiven"/>.</param>
+/// <param name="IsRetry">
+/// An earlier attempt with the same key got no answer. The command then runs only if the cluster is certain that the
+/// earlier attempt was not carried out.
+/// </param>
 /// <param name="KeyBefore">
 /// For a command that was first sent in an earlier view: the newest idempotency key that the sender knew then. Keys are
 /// evicted oldest first, so a coordinator that still has that key has not evicted the command's own key.
@@ -69,7 +72,8 @@ public sealed partial record MemberReportWanted(ViewId View) : Message
 /// How many seconds a move or ban lasts. Unless it is zero, it is used instead of <paramref name="Until"/>.
 /// </param>
 /// <param name="IsMove">
-/// Whether the result is checked: the command is refused or withdrawn unless the group then runs as intended.
+/// Whether this is a checked move, which is refused or withdrawn unless the group then runs as intended. A move or a
+/// ban may be checked, and a switchover always is.
 /// </param>
 /// <param name="StopsCluster">For a leave: all members of the view get the same command.</param>
 [Wire(7, 2), ReleasedAt(2, 3, 4)]
@@ -114,8 +118,8 @@ public sealed partial record OperatorRequest(
 /// state or, for a leave, the node has accepted it.
 /// </summary>
 /// <param name="Veto">
-/// Empty if the command is confirmed. Otherwise the reason why the node does not leave or, for any other command, why
-/// the coordinator does not run it: it cannot tell whether an earlier attempt was carried out.
+/// Empty if the command is confirmed. For a leave, the reason why the node stays. For any other command, it says that
+/// the coordinator cannot tell whether an earlier attempt was carried out, and so does not run the command.
 /// </param>
 /// <param name="WasSoAlready">The coordinator accepted the command in this view, and found nothing to change.</param>
 [Wire(7, 3)]

@@ -15,7 +15,7 @@ internal sealed partial record MoveOutcomeWanted(
     public override Channel Channel => Channel.Repeated;
 }
 
-/// <summary>The coordinator has refused a move, has withdrawn it, or has carried it out.</summary>
+/// <summary>The coordinator's answer: it has refused a move, has withdrawn it, or has carried it out.</summary>
 /// <param name="Failure">Why the move failed, as text; empty after a success.</param>
 [Wire(7, 35), Since(FeatureLevel.CheckedMoves)]
 internal sealed partial record MoveOutcome(ViewId View, long Id, [Max(400)] string Failure) : Message

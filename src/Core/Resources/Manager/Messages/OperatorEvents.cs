@@ -38,7 +38,10 @@ public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Res
     /// <summary>Whether an earlier attempt with the same key got no answer. See <see cref="OrderGiven"/>.</summary>
     internal bool IsRetry { get; init; }
 
-    /// <summary>The command represents an <see cref="AwaitSettled"/>, and its action is never forwarded.</summary>
+    /// <summary>
+    /// Whether the command only waits for the cluster to settle (<see cref="AwaitSettled"/>). Its
+    /// <see cref="Action"/> is then never forwarded.
+    /// </summary>
     internal bool IsWaitOnly { get; init; }
 
     /// <summary>Whether this is one of the leave commands that make up a <see cref="StopCluster"/>.</summary>
@@ -52,7 +55,7 @@ public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Res
     /// </summary>
     public ulong Life { get; init; }
 
-    /// <summary>For a leave: clients on that node can delay it, but cannot veto it.</summary>
+    /// <summary>For a leave: whether clients on the leaving node can only delay the leave, and not veto it.</summary>
     public bool IsForced { get; init; }
 
     /// <summary>When a move or ban ends by itself, in seconds since 1970; zero for never.</summary>
@@ -62,7 +65,8 @@ public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Res
     internal long Lifetime { get; init; }
 
     /// <summary>
-    /// Whether this is a checked move or ban: it is refused or withdrawn unless the group then runs as intended.
+    /// Whether the result of this move or ban is verified: the command is refused or withdrawn unless the resource
+    /// group then runs as intended.
     /// </summary>
     internal bool IsMove { get; init; }
 

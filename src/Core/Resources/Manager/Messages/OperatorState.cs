@@ -4,7 +4,10 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>An operator's decisions about a group. For a member of a group, only <c>IsWanted</c> applies.</summary>
-/// <param name="IsWanted">Overrides the configured <c>target-role</c>; null for no override.</param>
+/// <param name="Group">The id of the group, or of a member of a group.</param>
+/// <param name="IsWanted">
+/// True if enabled and false if disabled, which overrides the configured <c>target-role</c>; null for no override.
+/// </param>
 /// <param name="Preferred">Where the operator moved it: a score of plus infinity for that node; null for none.</param>
 /// <param name="Banned">The nodes on which it must not run.</param>
 /// <param name="IsManaged">Overrides the configured <c>is-managed</c>; null for no override.</param>
@@ -110,7 +113,9 @@ public sealed partial record OperatorState(
         return null;
     }
 
-    /// <summary>Returns the state after a command, with the next version number of the given view epoch.</summary>
+    /// <summary>
+    /// Returns the state after an operator's command, with the next version number of the given view epoch.
+    /// </summary>
     /// <param name="once">The command's idempotency key; empty for none.</param>
     /// <param name="until">When a move or ban ends, in seconds since 1970; zero for never.</param>
     public OperatorState After(
@@ -119,6 +124,8 @@ public sealed partial record OperatorState(
         var kind = OperatorActionKind.Of(action);
         var applyCommand = kind.Change
             ?? throw new InvariantViolation($"the operator's action {action} changes nothing that members keep");
+
+        // Drop the lifetime of a move or ban that this command replaces, and append the command's own lifetime, if any.
         var lifetimes = Lifetimes.Where(each => !each.IsReplacedBy(action, node, group));
         if (until != 0 && kind.HasLifetime)
             lifetimes = lifetimes.Append(new Lifetime(group, action == OperatorAction.Ban ? node : null, until));
@@ -131,8 +138,8 @@ public sealed partial record OperatorState(
     }
 
     /// <summary>
-    /// Returns the state after a request. Besides a command, a request may ask for a checked move (<c>IsMove</c>), and
-    /// for a move or ban to end after a countdown of <c>Lifetime</c> seconds.
+    /// Returns the state after a request, which is a command with two further options. <c>IsMove</c> makes it a checked
+    /// move. A nonzero <c>Lifetime</c> makes the move or ban end after a countdown of that many seconds.
     /// </summary>
     internal OperatorState After(ulong epoch, OperatorRequest request)
     {
@@ -142,7 +149,8 @@ public sealed partial record OperatorState(
         var next = After(epoch, action, node, group, request.Once, request.Until);
         if (request.IsMove) next = next.WithOverride(next.WordOn(group) with { Moving = node });
         if (request.Lifetime == 0) return next;
-        // The call above has appended the command's lifetime. Its countdown starts with this version of the state.
+        // The other overload of After has appended the command's lifetime to the list. Give that last element its
+        // countdown, which starts with this version of the state.
         var withCountdown =
             next.Lifetimes[^1] with { Left = request.Lifetime, Epoch = next.Epoch, Change = next.Change };
         return next with { Lifetimes = [.. next.Lifetimes.SkipLast(1), withCountdown] };
@@ -167,7 +175,8 @@ public sealed partial record OperatorState(
     internal bool MayHaveLostKeyOf(OperatorRequest request)
     {
         var mayHaveEvictedKeys = Taken.Count == MaxIdempotencyKeys;
-        // A command such as a restart changes no decision. Its key is stored only after the members have begun to
+        // A retry is in doubt in two cases. Its key may have been evicted. Or its command, such as a restart, changes
+        // no decision (Change is null): the key of such a command is stored only after the members have begun to
         // execute it, so it may have been executed without leaving a key.
         if (request.IsRetry) return mayHaveEvictedKeys || OperatorActionKind.Of(request.Action).Change is null;
         // KeyBefore is the newest key that the sender knew when it sent the request in an earlier view. While that key
@@ -223,7 +232,7 @@ public sealed partial record OperatorState(
     /// </summary>
     internal OperatorState? PruneOrNull(ClusterConfiguration configuration)
     {
-        // The decisions use ids from a revision that this node has not applied yet.
+        // Do not prune while the decisions use ids from a configuration revision that this node has not applied yet.
         if (Followed > configuration.Agreed.Number) return null;
         var nodes = configuration.AllNodes;
         var next = this with
@@ -266,7 +275,9 @@ public sealed partial record OperatorState(
     }
 
     /// <summary>
-    /// Whether a decision that the current configuration makes obsolete would take effect again under the next.
+    /// Whether a decision that the current configuration makes obsolete would take effect again under the next. For
+    /// example, "enable" is obsolete for a group that is configured as started, but matters again if the next
+    /// configuration stops the group.
     /// </summary>
     internal bool WouldReviveDecision(ClusterConfiguration current, ClusterConfiguration next)
     {

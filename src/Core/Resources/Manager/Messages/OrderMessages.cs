@@ -4,11 +4,11 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>An operator's command, submitted by a client on this node.</summary>
+/// <summary>An operator's command, such as standby or move, submitted by a client on this node.</summary>
 /// <param name="Node">The node that the command applies to. Empty means the client's own node.</param>
 /// <param name="Subject">
-/// The resource or group that it is about, for the actions that have one. Without a key, the id of a unique clone or a
-/// bundle means each of its instances.
+/// The resource or group that the command is about, for the actions that have one. If the command has no idempotency
+/// key (<paramref name="Once"/>), the id of a unique clone or a bundle means each of its instances.
 /// </param>
 /// <param name="Patience">The timeout for the answer, at most an hour.</param>
 /// <param name="IsToBeCarriedOut">
@@ -17,24 +17,27 @@ namespace Ocf.Resources;
 /// </param>
 /// <param name="Once">
 /// An idempotency key chosen by the client: a second command with the same key changes nothing, and gets the answer of
-/// the first. Empty for no key, and for a command to leave.
+/// the first. Empty if there is no key. A leave command never has one.
 /// </param>
 /// <param name="Life">
 /// Required for a leave command: the incarnation of the member that is to leave. Any other incarnation of that node
 /// stays.
 /// </param>
 /// <param name="IsRetry">
-/// An earlier attempt with this key got no answer. Unless the cluster has the key, or is certain that it never carried
-/// the command out, it does nothing and answers that the outcome is unknown.
+/// Whether an earlier attempt with the same idempotency key got no answer. If the cluster remembers the key, it repeats
+/// the answer. If it is certain that the command never ran, it runs it. Otherwise it does nothing, and answers that the
+/// outcome is unknown.
 /// </param>
 /// <param name="Lifetime">The time after which a move or ban expires; zero for never.</param>
 /// <param name="IsForced">
 /// For a leave command: clients on that node cannot veto it. For a move: it stays in force even if it cannot happen.
 /// </param>
 /// <param name="IsForAnyLife">
-/// A command to leave that names no incarnation applies to the first one found. Never repeat such a command.
+/// Whether a leave command that names no incarnation applies to the first one found. Never repeat such a command.
 /// </param>
-/// <param name="IsMove">For a ban: the command fails as a move does, unless another node then runs the group.</param>
+/// <param name="IsMove">
+/// For a ban: whether it is meant to move the group away. It then fails unless another node runs the group afterwards.
+/// </param>
 [Wire(7, 11), Since(2), ReleasedAt(2, 3)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record OrderGiven(

@@ -29,7 +29,8 @@ internal enum Inheritance
 }
 
 /// <summary>
-/// States that the id <c>To</c> inherits operator commands from the id <c>From</c>. <c>Of</c> selects which ones.
+/// States that the id <c>To</c> inherits operator commands from the id <c>From</c>. <c>Of</c> is the kind of
+/// inheritance, which selects the commands that carry over.
 /// </summary>
 [Wire, Since(FeatureLevel.Renames)]
 internal readonly partial record struct Heir(
@@ -105,7 +106,8 @@ internal sealed partial record Regrouping(
             // Followed is the last revision whose regroupings the state has applied.
             var isAlreadyApplied = revision <= state.Followed;
             if (isAlreadyApplied || revision > currentRevision) continue;
-            // For the current revision, the hash excludes regroupings of a different change with the same number.
+            // Changes that failed may have left regroupings with the same revision number. For the current revision,
+            // the hash of the ids picks out those of the change that was committed. All those of older revisions count.
             var committed = change.Where(each => revision < currentRevision || each.Ids == ComputeIdHash(cluster));
             state = InheritCommands(state, committed.SelectMany(each => each.Heirs)) with { Followed = revision };
         }
@@ -132,13 +134,17 @@ internal sealed partial record Regrouping(
         var state = before;
         foreach (var (from, to, kind) in heirs)
         {
-            // WordOn returns the overrides that operators have set for an id.
+            // WordOn returns the overrides that operators have set for an id. In them, IsWanted is the enabled state,
+            // Preferred is the node to which the group was moved, and Moving belongs to a move in progress.
             var inherited = SelectInherited(before.WordOn(from), kind);
             var existing = state.WordOn(to);
             var inheritsNothing = inherited == new GroupOverride(from, null);
             if (inheritsNothing) continue;
+
+            // A lifetime limits how long a ban or a move lasts.
             var lifetimes =
                 before.Lifetimes.Where(each => each.Group == from && IsLifetimeInherited(each, inherited, existing));
+
             // The heir keeps a move of its own, and otherwise gets the inherited one. The other fields are merged.
             var hasOwnMove = existing.Preferred is not null || existing.Moving is not null;
             var merged = (hasOwnMove ? existing : inherited) with

@@ -106,8 +106,13 @@ public enum OutageCause
 }
 
 /// <summary>A member's request to the coordinator for the next <see cref="NodeSurvival"/> that it lacks.</summary>
+/// <remarks>
+/// A survey is the coordinator's list of results, one for each node, for one state of the cluster. A member fetches the
+/// results one at a time.
+/// </remarks>
 /// <param name="Number">The request's sequence number, which the <see cref="SurvivalReport"/> repeats.</param>
-/// <param name="Survey">The survey of which the sender has the first <paramref name="Known"/> results.</param>
+/// <param name="Survey">The survey from which the sender's results come.</param>
+/// <param name="Known">How many results of that survey the sender already has.</param>
 [Wire(7, 58), Since(FeatureLevel.Survival)]
 internal sealed partial record SurvivalWanted(ViewId View, long Number, long Survey, [Max(NodeSet.Capacity)] int Known)
     : Message

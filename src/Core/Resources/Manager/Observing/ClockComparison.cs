@@ -4,10 +4,17 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Finds members whose wall clocks differ, because skew shifts date rules and confuses logs. The head of the view (its
-/// oldest member) polls all members in rounds, and sends the offsets of one round with the next request. No decision
-/// depends on the result.
+/// Finds members whose wall clocks differ, because skew shifts date rules and confuses logs. The result is only a
+/// warning, and no decision depends on it.
 /// </summary>
+/// <remarks>
+/// The coordinator, which the code also calls the head of the view, works in rounds:
+/// <list type="number">
+/// <item>It reads its own clock, and sends <c>ClockWanted</c> with the offsets that earlier rounds have found.</item>
+/// <item>Each member stores these offsets, reads its clock, and answers with a <c>ClockReport</c>.</item>
+/// <item>The coordinator records the member's offset from its own clock, unless the answer was too slow.</item>
+/// </list>
+/// </remarks>
 internal sealed class ClockComparison(ManagerView view)
 {
     private const long ToleratedSeconds = 5;
@@ -110,7 +117,9 @@ internal sealed class ClockComparison(ManagerView view)
     /// <summary>On the head of the view: asks the members for their clocks, and sends the known offsets.</summary>
     private void StartRound(Instant now, long date, Effects effects)
     {
-        if (!view.IsHead || view.Current?.Level < FeatureLevel.Countdowns || view.Members.Count == 1) return;
+        // Clock comparison came with the same protocol level as countdowns.
+        var isLevelTooLow = view.Current?.Level < FeatureLevel.Countdowns;
+        if (!view.IsHead || isLevelTooLow || view.Members.Count == 1) return;
         _round = (_round.Number + 1, now, Math.Clamp(date, 0, Lifetime.LastDate));
         // If this node's own offset is not zero, the offsets came from an earlier head, and are relative to its clock.
         if (_offsets.GetValueOrDefault(view.Self) != 0) _offsets.Clear();
@@ -138,7 +147,8 @@ internal sealed class ClockComparison(ManagerView view)
 /// <summary>Enables the comparison: from now on this node compares the clocks whenever it heads a view.</summary>
 internal sealed record ClockComparisonWanted : Event;
 
-/// <summary>The timer for the next round. It is stale unless <c>After</c> is the number of the current round.</summary>
+/// <summary>The timer for the next round.</summary>
+/// <param name="After">The number of the round that set the timer. The timer is stale in any later round.</param>
 internal sealed record ClockRoundDue(long After) : DatedAlarm;
 
 /// <summary>A timer without delay, by which a member reads its wall clock to answer a request.</summary>
@@ -152,7 +162,7 @@ internal sealed record ClockReadDue(ViewId View, long Round) : DatedAlarm;
 internal readonly partial record struct ClockOffset(
     NodeId Node, [Max(Lifetime.LastDate)] long Ahead, [Max(Lifetime.LastDate)] long Behind);
 
-/// <summary>The head of a view asks for a <see cref="ClockReport"/>, and shares what it has found.</summary>
+/// <summary>The head of a view asks for a <see cref="ClockReport"/>, and shares the offsets that it knows.</summary>
 [Wire(7, 37), Since(FeatureLevel.Countdowns)]
 internal sealed partial record ClockWanted(
     ViewId View, long Round, [Max(NodeSet.Capacity)] IReadOnlyList<ClockOffset> Offsets) : Message

@@ -23,20 +23,26 @@ internal sealed partial record ConfinedNodes(ViewId View, ulong Revision, NodeSe
 /// ran outside that zone. But once a node has reported all resources of other zones as stopped, it stays confined
 /// until a new revision changes the scopes.
 /// <para>
-/// The head of the view (its oldest member, which is the coordinator if there is quorum) computes the set from the
-/// members' reports, and sends it to them. Members keep that copy, because the coordinator may be lost with a site.
-/// Each member sends its revision and its copy to the head, which learns from them whether its own revision is the
-/// newest, and whose copy is out of date.
+/// The head of the view is its oldest member, and is the coordinator if there is quorum. <c>view.Coordinator</c> names
+/// the head even without quorum. The set of confined nodes is kept up to date as follows:
+/// <list type="number">
+/// <item>Each member sends its revision and its copy of the set to the head (<see cref="SendReport"/>).</item>
+/// <item>From these messages, the head learns whether its own revision is the newest, and whose copy is out of date
+/// (<see cref="Handle"/>).</item>
+/// <item>The head computes the set from the members' resource states, and sends it out (<see cref="Update"/>).</item>
+/// <item>The members keep their copies, because the head may be lost with its site.</item>
+/// </list>
 /// </para>
 /// </remarks>
 internal sealed class ConfinementTracker(ManagerView view)
 {
     private NodeSet _confinedNodes;
 
-    // In this view: the members that have sent their revision, the newest of those revisions, and the members whose
-    // copy of the set may differ from this node's.
+    // The members that have sent their revision in this view, and the newest of those revisions.
     private NodeSet _reportedMembers;
     private ulong _newestRevision;
+
+    // The members whose copy of the set may differ from this node's.
     private NodeSet _membersNeedingCopy;
 
     /// <summary>The confined nodes. The head of the view trusts none until its set is known to be current.</summary>
@@ -55,7 +61,10 @@ internal sealed class ConfinementTracker(ManagerView view)
         view.Current is { Level: >= FeatureLevel.Confinement }
         && ZoneQuorum.GetOrCreate(view.Configuration).ScopedGroups.Length > 0;
 
-    /// <summary>Whether each scoped resource had the same nodes in its scope before the change.</summary>
+    /// <summary>
+    /// Whether every resource with a <c>quorum-scope</c> in the next configuration had a scope of the same nodes in the
+    /// previous one.
+    /// </summary>
     public static bool PreservesScopes(ClusterConfiguration previous, ClusterConfiguration next) =>
         !ListScopes(next).Except(ListScopes(previous)).Any();
 
@@ -99,7 +108,10 @@ internal sealed class ConfinementTracker(ManagerView view)
         return IsSetCurrent;
     }
 
-    /// <summary>On the coordinator: follows the reports, and keeps the members' copies up to date.</summary>
+    /// <summary>
+    /// On the head: recomputes the set from the resource states that the members report, and sends it to the members
+    /// whose copy is out of date.
+    /// </summary>
     public void Update(MemberReports reports, Effects effects)
     {
         if (!IsSetCurrent || !IsInUse || !reports.AreComplete) return;

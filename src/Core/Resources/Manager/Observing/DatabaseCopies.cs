@@ -59,14 +59,22 @@ internal sealed class DatabaseCopies(
     }
 
     /// <summary>
-    /// Where the upgraded data is, if an undo of the upgrade was cancelled halfway; otherwise null. Halfway means that
-    /// no procedure is in progress, and the upgrade is not undone, yet the resource's parameters already name the old
-    /// version. <c>Successor</c> is where the upgraded database ran when the undo began.
+    /// Where the upgraded data is, if an undo of the upgrade was cancelled halfway; otherwise null. An undo is halfway
+    /// if the resource's parameters already name the old version, although the upgrade is not undone and no procedure
+    /// is in progress.
     /// </summary>
-    public ServerPlace? UndoneInPart =>
-        state.Record is { Former: { } previous, Procedure: not { IsOpen: true } } && IsConfiguredFor(previous.Place)
-            ? previous.Successor
-            : null;
+    public ServerPlace? UndoneInPart
+    {
+        get
+        {
+            if (state.Record.Former is not { } beforeUpgrade) return null;
+            var isProcedureInProgress = state.Record.Procedure is { IsOpen: true };
+            if (isProcedureInProgress || !IsConfiguredFor(beforeUpgrade.Place)) return null;
+
+            // Successor is where the upgraded database ran when the undo began.
+            return beforeUpgrade.Successor;
+        }
+    }
 
     /// <summary>
     /// Where the data is, if it is "stranded": the copies run with the parameters of a newer version, but no upgrade
@@ -168,8 +176,11 @@ internal sealed class DatabaseCopies(
     private ServerPlace? PlaceIfNewerVersionRuns(ServerPlace place) =>
         RunningNodes.Where(node => GetReportedCopy(node).Version > place.Version).IsEmpty ? null : place;
 
-    private CopyPhase GetPhase(NodeId node) =>
-        !members.Contains(node) ? CopyPhase.Offline : getInstanceState(node) switch
+    private CopyPhase GetPhase(NodeId node) => members.Contains(node) ? GetPhaseOnMember(node) : CopyPhase.Offline;
+
+    /// <summary>Returns the phase of the copy on a member. The phase <c>Running</c> is that of the primary.</summary>
+    private CopyPhase GetPhaseOnMember(NodeId node) =>
+        getInstanceState(node) switch
         {
             // The agent's report says that the server is down, but the instance still counts as promoted. That happens
             // under maintenance, where no monitor runs.
@@ -193,6 +204,7 @@ internal sealed class DatabaseCopies(
         { Job: CopyJob.Copy or CopyJob.Restore or CopyJob.Upgrade } => CopyPhase.Copying,
         { Job: CopyJob.Fetch } => CopyPhase.Waiting,
         { IsIncomplete: true } => CopyPhase.Empty,
+        // A foreign copy holds data that is not this database's.
         _ when state.Record.IsForeign(copy) => CopyPhase.Foreign,
         // An obstacle is the reason why the copy could not follow its last upstream server.
         { Obstacle: not FollowObstacle.None } => CopyPhase.Diverged,

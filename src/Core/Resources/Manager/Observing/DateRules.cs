@@ -43,6 +43,7 @@ internal sealed class DateRules(ClusterConfiguration configuration)
         return mayHaveChanged;
     }
 
+    /// <summary>Handles the timer for the next clock reading. Returns true if a rule's result may differ now.</summary>
     public bool OnDue(DateDue due, Effects effects) =>
         due.Changes == _configurationChanges && OnClockRead(due.Date, effects);
 

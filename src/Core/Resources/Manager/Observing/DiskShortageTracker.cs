@@ -8,6 +8,11 @@ namespace Ocf.Resources;
 /// <summary>
 /// Tracks the nodes that have reported a disk that is low on space or full (<see cref="LocalDiskMonitor"/>).
 /// </summary>
+/// <remarks>
+/// Each node publishes the state of its disk as a node attribute. <see cref="Apply"/> updates <see cref="Low"/> and
+/// <see cref="Full"/> from those attributes at once. Resources react only after <see cref="Full"/> has stayed the same
+/// for a settling time, when it is copied to <see cref="Avoided"/>.
+/// </remarks>
 /// <param name="previous">The instance for the previous configuration in this incarnation.</param>
 internal sealed class DiskShortageTracker(ClusterConfiguration configuration, DiskShortageTracker? previous)
 {
@@ -72,8 +77,10 @@ internal sealed class DiskShortageTracker(ClusterConfiguration configuration, Di
         }
 
         _hasFullSetChanged |= Full != before;
-        // After the catch-up, Avoided changes only when the settling time ends (OnSettled).
+        // Normally Avoided changes only when the settling time ends (OnSettled).
         if (_hasCaughtUp) return false;
+
+        // This node is still catching up on past changes, which apply at once. IsCurrent marks the end of that phase.
         _hasCaughtUp = changed.IsCurrent;
         return UpdateAvoided();
     }

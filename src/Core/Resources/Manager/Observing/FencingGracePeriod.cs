@@ -15,8 +15,8 @@ namespace Ocf.Resources;
 /// 2. The long timer (<c>IsPatienceOver</c>) ends the grace period of the nodes that are still heard. It lasts
 /// <c>Timing.Patience</c>, which is a little over two token timeouts, or longer with a slow disk or bad links.
 /// <para>
-/// A node whose grace period has ended is called "missed", and is in <see cref="GraceExpired"/>. Nodes that were never
-/// seen have a separate timer, <c>dc-deadtime</c>.
+/// A node whose grace period has ended is called "expired" here, and is in <see cref="GraceExpired"/>. Nodes that were
+/// never seen have a separate timer, <c>dc-deadtime</c>.
 /// </para>
 /// </remarks>
 internal sealed class FencingGracePeriod(ManagerView view)
@@ -31,7 +31,7 @@ internal sealed class FencingGracePeriod(ManagerView view)
     // The nodes whose heartbeats reach this node or another member.
     private NodeSet _heard;
 
-    // Nodes that never count as missed: those whose restart is awaited, and those that are being removed.
+    // Nodes whose grace period never expires: those whose restart is awaited, and those that are being removed.
     private NodeSet _restarting;
     private NodeSet _dismissed;
 
@@ -94,7 +94,7 @@ internal sealed class FencingGracePeriod(ManagerView view)
     }
 
     /// <summary>
-    /// Starts the grace period for the nodes outside a new view. A missed node that is still heard gets a new grace
+    /// Starts the grace period for the nodes outside a new view. An expired node that is still heard gets a new grace
     /// period, because the node that kept it out of the previous view may not be in the new one.
     /// </summary>
     public void BeginView(View newView, Effects effects)
@@ -105,7 +105,8 @@ internal sealed class FencingGracePeriod(ManagerView view)
         _isLongGraceOver = false;
         var timing = view.Configuration.Timing;
         effects.After(timing.Join + timing.Join, new ViewLasted(newView.Id, IsPatienceOver: false));
-        // A node with a slow disk is left out of the view at first. To rejoin, it must write its promise for the next
+
+        // A node with a slow disk is left out of the view at first. To rejoin, it must write its agreement to the next
         // view to that disk, so it gets more time.
         var hasAbsentSlowDisk = _connectivity?.SlowDisks.Overlaps(_heard - newView.Nodes) == true;
         _isExtendedForBadLinks = HasMemberWithBadLinks();
@@ -156,7 +157,7 @@ internal sealed class FencingGracePeriod(ManagerView view)
 
     /// <summary>
     /// Restarts the grace period of absent remote nodes that are heard. A remote node attaches only to a partition that
-    /// may act, so its time to join must begin when the partition may
+    /// may act, so its time to join must not begin before the partition may act
     /// (scenario <c>a-late-quorum-awaits-a-remote-node-that-has-rebooted</c>).
     /// </summary>
     public void AwaitRemoteNodes(Instant now, Effects effects) =>
@@ -264,7 +265,7 @@ internal sealed class FencingGracePeriod(ManagerView view)
     }
 
     /// <summary>
-    /// Gives a missed node that is heard again a new grace period, however long it was away. Returns true if there is
+    /// Gives an expired node that is heard again a new grace period, however long it was away. Returns true if there is
     /// such a node.
     /// </summary>
     private bool OnConnectivityChanged(Instant now, Connectivity connectivity, Effects effects)
@@ -279,12 +280,12 @@ internal sealed class FencingGracePeriod(ManagerView view)
     }
 
     /// <summary>
-    /// Gives the missed nodes that are heard a new grace period, because this node's own disk has delayed a view.
+    /// Gives the expired nodes that are heard a new grace period, because this node's own disk has delayed a view.
     /// Returns true if there are any.
     /// </summary>
     private bool OnAgreementHeldUp(Instant now, Effects effects) => ExtendGrace(now, GraceExpired & _heard, effects);
 
-    /// <summary>Recomputes the set of missed nodes. Returns true if it has changed.</summary>
+    /// <summary>Recomputes <see cref="GraceExpired"/>. Returns true if it has changed.</summary>
     public bool UpdateGraceExpired()
     {
         // Decide nothing without quorum. An isolated node has lost all others, and when it is back it could not tell
@@ -293,8 +294,11 @@ internal sealed class FencingGracePeriod(ManagerView view)
         var lost = view.Configuration.AllNodes - view.Members - _restarting - _dismissed;
         var areAllAlreadyMissed = GraceExpired.Contains(lost);
         if (areAllAlreadyMissed) return false;
-        // A returning node is heard again, though not yet for long enough to be in _heard.
+
+        // A node in Returning is heard again, though not yet for long enough to count among the heard nodes.
         var silent = lost - _heard - (_connectivity?.Returning ?? NodeSet.Empty);
+
+        // After the short grace period only the silent nodes expire. After the long one, all lost nodes do.
         var isWaitOver = _isLongGraceOver && !IsAnyMemberInNewerView();
         var expired = GraceExpired | (isWaitOver ? lost : silent);
         Invariant.That(!expired.Overlaps(view.Members));

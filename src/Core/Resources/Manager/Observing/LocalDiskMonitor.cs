@@ -62,11 +62,17 @@ internal sealed class LocalDiskMonitor
         // disks could rely on each other, and both leave.
         var fullWithHigherIndex = nodesWithFullDisk - NodeSet.FirstNodes(view.Self.Index);
         var remaining = view.Members - view.Self - fullWithHigherIndex;
+        // At least one remaining node must not be in standby, and the remaining nodes must keep the quorum.
         return view.IsQuorate && !nodesInStandby.Contains(remaining)
             && view.Quorum.WouldHaveQuorumAfterLeave(view.Configuration, remaining & view.Configuration.MemberNodes);
     }
 
-    public void OnFullDiskKnown(FullDiskKnown known) => _havePeersMeasured |= known.Filling == _timesFilled;
+    /// <summary>Handles the timer that gave the peers time to measure their disks, unless the timer is stale.</summary>
+    public void OnFullDiskKnown(FullDiskKnown known)
+    {
+        var isCurrentTimer = known.Filling == _timesFilled;
+        if (isCurrentTimer) _havePeersMeasured = true;
+    }
 
     public void OnMeasured(DiskMeasured measured, Effects effects)
     {

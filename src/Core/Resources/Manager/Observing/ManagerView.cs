@@ -9,10 +9,14 @@ namespace Ocf.Resources;
 /// the view.
 /// </summary>
 /// <remarks>
+/// The oldest member of a view is its <i>head</i>, which the property <see cref="Coordinator"/> names. The head acts as
+/// the coordinator only if the view may act (<see cref="IsCoordinator"/>).
+/// <para>
 /// This folder collects the facts from which the coordinator plans. <c>ManagerView</c> has the view and quorum,
 /// <c>MemberReports</c> has what the members run, and <c>FencingGracePeriod</c> keeps the grace period of absent nodes.
 /// <c>PlacementAttributes</c> bundles the attributes that affect placement, and <c>StateCurrencyTracker</c> decides
 /// whether they are current enough.
+/// </para>
 /// </remarks>
 internal sealed class ManagerView(ClusterConfiguration configuration, NodeId self)
 {
@@ -77,9 +81,11 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
             // members use null, which means unknown.
             Quorum = new(
                 ViewQuorum.ForView(Current, configuration), MembersReachingWitness: IsHead ? NodeSet.Empty : null);
-            // Votes is the hash of the votes with which the view was formed, or zero at protocol level 1. A view can be
-            // outdated from its start: once all members use the same votes, an administrator may change them again.
-            IsOutdated = Current.Votes != 0 && !HasValidVotes(Current);
+
+            // A view can be outdated from its start, if an administrator has changed the votes again while it formed.
+            // Votes is the hash of the votes with which the view was formed. Protocol level 1 leaves it zero.
+            var hasVotesHash = Current.Votes != 0;
+            IsOutdated = hasVotesHash && !HasValidVotes(Current);
         }
         IsQuorate = Authority.MayManage(decided.Quorate, configuration);
         return isNewView;

@@ -22,7 +22,7 @@ internal sealed class MemberReports(ManagerView view)
     private NodeSet _nodesWithResourceReport;
     private NodeSet _nodesWithMemberReport;
 
-    // The union of MemberReport.Remembered over all reports received. See the property Remembered.
+    // The union of MemberReport.Remembered over all reports received, which backs the property Remembered.
     private NodeSet _remembered;
 
     // After a change of the configuration, the coordinator revokes the actions that it has sent. UpTo is the id of the
@@ -122,6 +122,7 @@ internal sealed class MemberReports(ManagerView view)
         return isInSequence
             && view.IsCompatibleWith(report)
             && !_pendingRevocation.Nodes.Contains(from)
+            // A member with orphans sends their list before its report, and that list must have arrived.
             && Orphans.HasListFor(from, report)
             && report.First + report.Statuses.Count <= view.Configuration.Resources.Count;
     }
@@ -151,7 +152,8 @@ internal sealed class MemberReports(ManagerView view)
     {
         Invariant.That(view.Members.Contains(from));
         Seen |= report.Seen & view.Configuration.AllNodes;
-        // Otherwise a lost member would be mistaken for a node that is slow to boot.
+        // Seen must include every member. Otherwise a member that is lost later would be mistaken for a node that is
+        // still booting.
         Invariant.That(Seen.Contains(view.Members));
         _remembered |= report.Remembered;
         if (report.Leaving) Leaving += from;
@@ -174,6 +176,8 @@ internal sealed class MemberReports(ManagerView view)
     {
         var unreported = currentView.Nodes - Reported;
         Invariant.That(unreported.Contains(_pendingRevocation.Nodes));
+
+        // Repeat a pending revocation, because a member's resource report is ignored until it has confirmed.
         if (!_pendingRevocation.Nodes.IsEmpty && !view.IsOutdated)
             effects.Send(_pendingRevocation.Nodes, new RevokeActions(currentView.Id, _pendingRevocation.UpTo));
         effects.Send(unreported, new NodeReportWanted(currentView.Id));

@@ -21,7 +21,7 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
     /// <summary>The stored value of a lock that names no node, which <c>multiple-active: stop_only</c> sets.</summary>
     private const string NoNode = "-";
 
-    // By the id of the group; null while the cluster has had no lock.
+    // By group id. Null until it is first needed, since most clusters never have a lock. See Entries.
     private SortedDictionary<string, Entry>? _entries;
     private long _lastTimerNumber = previous?._lastTimerNumber ?? 0;
 
@@ -30,11 +30,13 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
     /// <summary>Updates the locks from changed attributes. Returns true if a lock may have changed.</summary>
     public bool Apply(AttributesChanged changed)
     {
+        // A complete list of attributes (IsWhole) replaces all earlier entries.
         var hasChanged = changed.IsWhole && _entries is not null;
         if (changed.IsWhole) _entries = null;
         for (var i = 0; i < changed.Changes.Count; i++)
         {
             var (name, value) = changed.Changes[i];
+            // A lock is stored as an attribute whose owner is the group's id, and whose value is the node's name.
             if (name.Scope != Scope) continue;
             hasChanged = true;
             if (value is null) Entries.Remove(name.Owner);
@@ -92,9 +94,12 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
     }
 
     /// <summary>
-    /// Submits the removal of the resource's lock before a cleanup or refresh, and returns true if there is a lock. In
-    /// that case the request is not confirmed yet. Its sender repeats it, and a repetition finds the lock gone.
+    /// Submits the removal of the resource's lock, if the request is a cleanup or refresh and there is such a lock.
     /// </summary>
+    /// <returns>
+    /// True if there is a lock. The caller then leaves the request unanswered, so that its sender repeats it. A
+    /// repetition that finds the lock gone is handled normally.
+    /// </returns>
     public bool TryReleaseFor(OperatorRequest request, Effects effects)
     {
         if (All.Count == 0 || request.Action is not (OperatorAction.Cleanup or OperatorAction.Refresh)) return false;
@@ -107,8 +112,8 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
     private SortedDictionary<string, Entry> Entries => _entries ??= new(StringComparer.Ordinal);
 
     /// <summary>
-    /// Whether a lock is to be removed. The lock of a node that has returned pulls the group back to that node, so it
-    /// lasts until the group runs.
+    /// Whether a lock is to be removed. When a node returns, its lock is what places the group on that node again. So
+    /// the lock must last until the group runs.
     /// </summary>
     private bool HasEnded(Entry entry, in Situation situation, NodeSet fenced)
     {
@@ -158,6 +163,7 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
         effects.Raise(new ComponentCommand(StateCommand.Of(action)));
     }
 
+    /// <summary>What this node knows about the lock of one group.</summary>
     private sealed class Entry
     {
         /// <summary>Null if the lock is not written yet, or belongs to an earlier configuration.</summary>

@@ -84,19 +84,22 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
         var databases = changed.IsWhole ? CreateEmptyDatabaseStates(configuration, changed.Generation) : [.. Databases];
         var hasChanged = false;
         foreach (var change in changed.Changes.Where(each => each.Name.Scope == AttributeName.DatabaseScope))
-            if (configuration.FindResource(change.Name.Owner) is >= 0 and var resource
-                && databases?[resource] is { } state)
-            {
-                databases[resource] = state.With(change.Name.Key, change.Value, change.Revision);
-                hasChanged = true;
-            }
+        {
+            // The owner of a database attribute is the resource's id. The index is negative for an unknown id.
+            var resource = configuration.FindResource(change.Name.Owner);
+            if (resource < 0 || databases?[resource] is not { } state) continue;
+            databases[resource] = state.With(change.Name.Key, change.Value, change.Revision);
+            hasChanged = true;
+        }
+
         Databases = databases;
         return hasChanged;
     }
 
     private bool ApplyBan(AttributeName name, string? value)
     {
-        if (configuration.FindGroup(name.Owner) is not (>= 0 and var group)) return false;
+        var group = configuration.FindGroup(name.Owner);
+        if (group < 0) return false;
         if (PromotionBan.Parse(name, value) is { } ban) _bans[name.Key] = ban;
         else _bans.Remove(name.Key);
         foreach (var member in configuration.Groups[group].Members)
@@ -109,7 +112,8 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
     private bool ApplyScoreOrStatus(AttributeName name, string? value)
     {
         if (ParseResourceId(name) is not { } id || configuration.FindNode(name.Owner) is not { } node) return false;
-        if (configuration.FindResource(id) is not (>= 0 and var resource)) return false;
+        var resource = configuration.FindResource(id);
+        if (resource < 0) return false;
         _attributes ??= new (int?, int?, string?)[configuration.Resources.Count, configuration.Nodes.Count];
         ref var attributes = ref _attributes[resource, node.Index];
         // PromotedResource is the resource that a score attribute is for. The name of a data status has none.
@@ -160,9 +164,9 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
 
     /// <summary>
     /// Whether a <c>pgsql</c> instance with that data status must not be promoted; false for any other agent. This
-    /// follows the agent's own rule, except for a missing status, which the agent treats as the first start of the
-    /// database. But if another node has a status, then the node without one was added later, and may have any data
-    /// (scenario <c>an-added-node-is-not-promoted-before-it-has-streamed</c>).
+    /// follows the agent's own rule, except for a missing status. The agent takes a missing status for the first start
+    /// of the database, and allows promotion. But if another node has a status, then the node without a status was
+    /// added later, and may have any data (scenario <c>an-added-node-is-not-promoted-before-it-has-streamed</c>).
     /// </summary>
     private bool IsOutdated(Resource resource, string? status) =>
         resource.Agent.EndsWith(":pgsql", StringComparison.Ordinal) && status switch

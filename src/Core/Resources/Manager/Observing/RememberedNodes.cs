@@ -11,8 +11,9 @@ internal sealed partial record SeenRecord([Max(255)] string Boot, NodeSet Seen, 
 
 /// <summary>
 /// Remembers the nodes that earlier incarnations of this node have seen, and that may therefore run resources (paper
-/// 4.4.3). Without startup fencing only seen nodes are fenced, so a restart of the daemon must not forget them
-/// (scenario <c>a-lost-node-stays-seen-when-the-other-daemons-restart</c>).
+/// 4.4.3). Startup fencing is the option that also fences absent nodes which were never seen. With that option off,
+/// only seen nodes are fenced, so a restart of the daemon must not forget them (scenario
+/// <c>a-lost-node-stays-seen-when-the-other-daemons-restart</c>).
 /// </summary>
 /// <remarks>
 /// A reboot forgets the members of the last view. The operator accepts that risk by turning startup fencing off: after
@@ -24,6 +25,7 @@ internal sealed class RememberedNodes(ManagerView view)
     private SeenRecord? _stored;
     private string _bootId = "";
 
+    /// <summary>The nodes that earlier incarnations have seen, as restored at startup.</summary>
     public NodeSet Nodes { get; private set; }
 
     /// <summary>

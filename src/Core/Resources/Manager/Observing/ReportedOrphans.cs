@@ -5,6 +5,10 @@ namespace Ocf.Resources;
 /// <summary>
 /// Collects the orphans (resources that are no longer configured) that the members have reported in this view.
 /// </summary>
+/// <remarks>
+/// A member reports its orphans in two ways. A change takes effect at once. A full list arrives in numbered parts,
+/// and replaces the member's orphans only when the member's <see cref="NodeReport"/> follows.
+/// </remarks>
 internal sealed class ReportedOrphans
 {
     private static readonly Comparer<(string Id, NodeId Node)> ByIdThenNode = Comparer<(string Id, NodeId Node)>.Create(
@@ -60,7 +64,7 @@ internal sealed class ReportedOrphans
     /// </summary>
     public void ForgetSentStops()
     {
-        // Applying the last status again creates a new Orphan, whose IsOrdered is false.
+        // Applying the last status again creates a new Orphan, whose IsActionSent is false.
         foreach (var orphan in All.Where(each => each.IsActionSent).ToArray())
             ApplyStatuses(orphan.Node, [orphan.Status]);
     }

@@ -16,13 +16,18 @@ internal sealed record StartsHeld(bool AreHeld) : Event;
 
 /// <summary>
 /// Decides whether the replicated state is current enough to plan with. A coordinator acts only on state that includes
-/// everything committed before its view (paper 4.4.5). The timeout decides only when to proceed with the resources that
-/// need no such state.
+/// everything committed before its view (paper 4.4.5). If the state does not catch up before a timeout, the coordinator
+/// proceeds only with the resources that need no such state.
 /// </summary>
 /// <remarks>
-/// In each view, the result on the coordinator is <c>Awaited</c> until a notice says that its copy is current. If two
-/// token timeouts pass first, it is <c>Stale</c>, and <see cref="StaleStatePolicy"/> limits what may be done.
-/// <c>Disputed</c> is worse than stale: nothing may start at all.
+/// In each view, the result on the coordinator is one of these:
+/// <list type="bullet">
+/// <item><c>Awaited</c>: the coordinator waits for the notice that its copy of the state is current.</item>
+/// <item><c>Current</c>: that notice has come.</item>
+/// <item><c>Stale</c>: the timeout has expired first. <see cref="StaleStatePolicy"/> limits what may be done.</item>
+/// <item><c>Disputed</c>: nothing may start at all. The copy may lack committed changes, or nodes with another history
+/// are serving, or a <see cref="StartsHeld"/> event forbids starts.</item>
+/// </list>
 /// </remarks>
 internal sealed class StateCurrencyTracker(ManagerView view)
 {
@@ -32,8 +37,10 @@ internal sealed class StateCurrencyTracker(ManagerView view)
     // The last notice that the replicated state is current, with the view in which it was.
     private StateCurrent? _lastCurrentNotice;
 
-    // The views in which the timeout was started, and has expired.
+    // The last view in which the timer was started.
     private ViewId _timerStartedInView;
+
+    // The last view in which the timer has expired.
     private ViewId _timedOutInView;
 
     // True if this partition has no quorum, or is one node of a two-node cluster without fencing. Such a partition may
@@ -58,7 +65,7 @@ internal sealed class StateCurrencyTracker(ManagerView view)
     public void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {
         var cluster = view.Configuration;
-        // Quorum.Rules is null if the view has no electorate.
+        // An electorate has its own rules for a pair, so this applies only to a view without one (Rules is null).
         var isAloneInPairWithoutFencing =
             PairRules.IsHalfOfPair(cluster, view.Members) && !cluster.Properties.FencingEnabled
                 && view.Quorum.Rules is null;
@@ -85,9 +92,11 @@ internal sealed class StateCurrencyTracker(ManagerView view)
     {
         if (_hasRivals || _areStartsHeld) return StateFreshness.Disputed;
         if (view.Current is not { Level: >= FeatureLevel.ReplicatedState }) return StateFreshness.Current;
-        // Two kinds of node settle for a copy that was current at some time. A member that does not head the view only
-        // displays the plan. And a partition that acts alone never gets a log leader, so it could never catch up; the
-        // administrator who allowed it to act prefers the last copy of the state to an outage.
+
+        // Two kinds of node settle for a copy that was current at some time:
+        // - A member that is not the view's oldest (its head) only displays the plan.
+        // - A partition without a majority never gets a log leader, so it could never catch up. The administrator who
+        //   allowed it to act prefers the last copy of the state to an outage.
         if (!view.IsHead || _lacksMajority) return wasCurrent ? StateFreshness.Current : StateFreshness.Stale;
         var isOverdue = _timedOutInView == view.Id;
         if (_lastCurrentNotice?.View != view.Id)

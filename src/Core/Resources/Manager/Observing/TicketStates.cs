@@ -53,6 +53,7 @@ internal sealed class TicketStates(ClusterConfiguration configuration)
     /// <summary>Applies changed ticket attributes. Returns true if the tickets may have changed.</summary>
     public bool Apply(AttributesChanged changed)
     {
+        // IsWhole means that the event lists all attributes, and IsCurrent that this node's attributes are up to date.
         var dropsOldStates = changed.IsWhole && _states.Count > 0;
         var becomesKnown = changed.IsCurrent && !AreKnown;
         var hasChanged = dropsOldStates || becomesKnown;
@@ -60,8 +61,11 @@ internal sealed class TicketStates(ClusterConfiguration configuration)
         if (changed.IsWhole) _states.Clear();
         foreach (var (name, value) in changed.Changes)
         {
+            // For a ticket's attribute, the owner in the attribute's name is the name of the ticket.
             var isTicketAttribute = name == AttributeName.Ticket(name.Owner);
-            if (!isTicketAttribute || configuration.FindArbitratedTicket(name.Owner) is not null) continue;
+            if (!isTicketAttribute) continue;
+            var isLeasedByArbiter = configuration.FindArbitratedTicket(name.Owner) is not null;
+            if (isLeasedByArbiter) continue;
             var isConfigured = configuration.Tickets.Any(each => each.Ticket == name.Owner);
             if (!isConfigured) continue;
             hasChanged = true;

@@ -20,6 +20,7 @@ internal sealed class ColocationEnforcer(ClusterState state, ActionGraph graph, 
         var hasChanged = false;
         foreach (var resource in state.Resources) hasChanged |= ForbidViolatingStarts(resource);
         if (hasChanged) graph.PropagateImpossibility();
+        // Forbidding one step can make further primaries unable to start, so repeat until nothing changes.
         while (ForbidDependentsOfImpossibleSteps()) graph.PropagateImpossibility();
     }
 
@@ -36,8 +37,8 @@ internal sealed class ColocationEnforcer(ClusterState state, ActionGraph graph, 
 
     /// <summary>
     /// Forbids starts that violate a mandatory colocation, and returns true if it forbade any. Placement normally
-    /// honours such colocations. It fails to if they form a cycle, or if a group member follows a member that cannot be
-    /// moved.
+    /// honours such colocations. It can break one if the colocations form a cycle, or if a group member comes after a
+    /// member that cannot be moved.
     /// </summary>
     private bool ForbidViolatingStarts(Instance resource)
     {
@@ -73,6 +74,7 @@ internal sealed class ColocationEnforcer(ClusterState state, ActionGraph graph, 
     /// </summary>
     private bool IsEnforced(Colocation colocation, Instance dependent)
     {
+        // The quirk is in force when a Pacemaker configuration is planned.
         if (!state.HasQuirk(Quirk.CyclesBreakColocation)) return true;
         if (colocation.Score <= 0) return false;
         return FollowsUnmanagedMember(dependent)
@@ -105,8 +107,9 @@ internal sealed class ColocationEnforcer(ClusterState state, ActionGraph graph, 
     }
 
     /// <summary>
-    /// Whether the primary satisfies its colocations although its start is forbidden. That holds for a primitive
-    /// outside any group or clone that a failure blocks or, in Pacemaker, that a lost ticket has frozen.
+    /// Whether the primary's dependents may start although its own start is forbidden. That requires a primary outside
+    /// any group or clone. It must be blocked by a failure, or frozen by a lost ticket. Only Pacemaker accepts the
+    /// frozen case (the quirk <c>FrozenIsNoCompany</c>).
     /// </summary>
     private bool SatisfiesColocationsWithoutStart(Instance primary) =>
         primary is { IsBlocked: true, Parent: null }
@@ -123,7 +126,8 @@ internal sealed class ColocationEnforcer(ClusterState state, ActionGraph graph, 
             if (colocation.Score < Score.Infinity || canPrimaryReachRole) continue;
             foreach (var dependent in colocation.Dependent.Primitives)
             {
-                // For a clone only the same node counts: another instance may start on a node with the same attribute.
+                // A dependent is affected if it is on the primary's node, or on a node with the same attribute value.
+                // For a cloned primary only the same node counts, because another instance may start on the other node.
                 var isAffected = dependent.Target == node
                     || (primary.EnclosingClone is null && IsColocatedWith(dependent, node, colocation));
                 if (isAffected) hasChanged |= TryForbidStep(table.GetSteps(dependent), colocation);
@@ -136,7 +140,7 @@ internal sealed class ColocationEnforcer(ClusterState state, ActionGraph graph, 
     /// <summary>
     /// Returns the colocations that depend on the primary or on its clone. If the primary is the first member of a
     /// group and is not running, then the group cannot start without it, so the colocations that depend on the group
-    /// are returned too. Pacemaker ignores the group's colocations (<c>IdleGroupIsCompany</c>).
+    /// are returned too. Pacemaker ignores the group's colocations (the quirk <c>IdleGroupIsCompany</c>).
     /// </summary>
     private IEnumerable<Colocation> GetDependentColocations(Instance primary)
     {

@@ -1,9 +1,10 @@
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// Plans the stop or demotion of each user for which the <see cref="OrderGuard"/> would otherwise wait for ever. A user
-/// is a resource that a mandatory order makes depend on another, its provider. Pacemaker's rules derive a user's
-/// restart from the start of its provider, and miss it with some kinds of order.
+/// Adds missing stops and demotions to a plan. If a mandatory order says "start disk, then db", disk is the "provider"
+/// and db is its "user". The <see cref="OrderGuard"/> holds back the provider's stop until its users have stopped, so
+/// it would wait for ever if the plan lacked the stop of db. That can happen because Pacemaker's rules derive a user's
+/// restart from the start of its provider, and miss the restart with some kinds of order.
 /// </summary>
 internal sealed class DependentRestarts(MandatoryOrders orders, ILookup<int, Instance> instances, Transition transition)
 {
@@ -14,8 +15,9 @@ internal sealed class DependentRestarts(MandatoryOrders orders, ILookup<int, Ins
         var hasChanged = false;
         foreach (var requirement in orders.All)
         {
-            // A user must end with one instance of its provider only if no other instance can serve the user: the order
-            // applies within one node, or there is only one provider. A one-way order demands no stop at all.
+            // Stopping one instance of the provider forces a user to stop only if no other instance can serve the user:
+            // the order applies within one node (IsLocal), or there is only one provider. An order that is not
+            // symmetrical governs only starts, and demands no stop at all.
             var dependsOnOneInstance = requirement.IsLocal || requirement.HasSoleProvider;
             if (!requirement.IsSymmetrical || !dependsOnOneInstance) continue;
             foreach (var provider in instances[requirement.Providers[0].Resource])
@@ -39,6 +41,10 @@ internal sealed class DependentRestarts(MandatoryOrders orders, ILookup<int, Ins
             providerStep => providerStep.IsPlanned && !provider.LeftoverNodes.Contains(providerStep.Node));
     }
 
+    /// <summary>
+    /// Marks as required the users' stops or demotions that must precede the provider's step. Returns true if any of
+    /// them was not required before.
+    /// </summary>
     private bool RequireStopsOfUsers(OrderRequirement requirement, Instance provider, ClusterAction providerStep)
     {
         var hasChanged = false;

@@ -2,7 +2,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources.Scheduling;
 
-/// <summary>Sorts the planned steps topologically, so that each comes after the steps that it waits for.</summary>
+/// <summary>
+/// Sorts the planned steps topologically, so that each comes after the steps that it waits for. A step is a
+/// <see cref="ClusterAction"/> of the action graph.
+/// </summary>
 internal static class ExecutionOrder
 {
     /// <summary>
@@ -21,12 +24,16 @@ internal static class ExecutionOrder
         // The main loop scans the steps once, by index. This queue has the steps that were not ready when the scan
         // passed them, and that have become ready since.
         var readyBehindScan = new PriorityQueue<ClusterAction, int>();
+
+        // Count the predecessors that each step waits for.
         foreach (var action in graph.Actions) isInPlan[action.Index] = IsInPlan(action);
         foreach (var action in graph.Actions)
             if (isInPlan[action.Index])
                 foreach (var (predecessor, _) in action.Predecessors)
                     if (isInPlan[predecessor.Index])
                         pendingPredecessors[action.Index]++;
+
+        // Append each ready step, and then the earlier steps that it has made ready.
         foreach (var action in graph.Actions)
         {
             if (!isInPlan[action.Index] || pendingPredecessors[action.Index] > 0) continue;
@@ -58,9 +65,10 @@ internal static class ExecutionOrder
     }
 
     /// <summary>
-    /// Whether a step takes part in the order. Besides the planned steps, this includes a possible gate that follows a
-    /// planned step. A gate is the pseudo-action at which resources ordered after a clone wait, and no step requires
-    /// it. Without the gate, an address would start before its database is promoted.
+    /// Whether a step takes part in the order. Besides the planned steps, this includes each gate that can be passed
+    /// and that follows a planned step. A gate is a pseudo-action at which the resources that are ordered after a clone
+    /// wait for a minimum number of its instances. No step requires a gate, so it is not planned itself. But if the
+    /// gate were left out, an IP address would start before its database is promoted.
     /// </summary>
     private static bool IsInPlan(ClusterAction action)
     {

@@ -13,7 +13,7 @@ namespace Ocf.Resources.Scheduling;
 /// </remarks>
 internal sealed class MigrationSteps(ActionGraph graph)
 {
-    // By the index of the instance; null if nothing migrates.
+    // The planned migrations by the index of their instance; null if nothing migrates.
     private SortedDictionary<int, Move>? _migrations;
 
     /// <summary>Whether the instance is allowed and healthy enough to migrate from its node to its target.</summary>
@@ -54,6 +54,7 @@ internal sealed class MigrationSteps(ActionGraph graph)
     {
         Invariant.That(steps.Start is not null);
         foreach (var stop in steps.Stops)
+            // NeedsFirst marks a link whose later action cannot run without the earlier one, which is the stop.
             foreach (var (then, link) in stop.Successors)
                 if ((link & Link.NeedsFirst) != 0 && then is { IsPlanned: true, Action: AgentAction.Demote }
                     && then.Instance != steps.Instance)
@@ -91,6 +92,7 @@ internal sealed class MigrationSteps(ActionGraph graph)
             }
             else
             {
+                // A stop on any other node is not needed for the migration.
                 stop.IsRequired = false;
             }
         }
@@ -101,8 +103,7 @@ internal sealed class MigrationSteps(ActionGraph graph)
     /// <summary>
     /// Makes a migration wait for the steps of other resources that its stop and its start wait for. For example, a
     /// virtual machine migrates only once its storage runs on the target, and its dependents on the source have
-    /// stopped. If the other resource migrates too, its start is replaced by its arrival, and its other steps are
-    /// ignored.
+    /// stopped.
     /// </summary>
     private void OrderAfterPrerequisites(Move migration)
     {
@@ -115,6 +116,9 @@ internal sealed class MigrationSteps(ActionGraph graph)
                 if (predecessor.Instance == replacedStep.Instance) continue;
                 // A step that belongs to no instance is looked up as -1, which finds no migration.
                 var otherMigration = _migrations.GetValueOrDefault(predecessor.Instance?.Index ?? -1);
+
+                // If the other resource migrates too, wait for its arrival instead of its start, and ignore its other
+                // steps.
                 if (otherMigration is not null && predecessor.Action != AgentAction.Start) continue;
                 var prerequisite = otherMigration?.Arrival ?? predecessor;
 

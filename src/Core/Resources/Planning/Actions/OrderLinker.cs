@@ -8,9 +8,15 @@ namespace Ocf.Resources.Scheduling;
 /// name of an action.
 /// </summary>
 /// <remarks>
-/// A <see cref="Link"/> always orders two steps. <c>Order</c> does nothing more. With <c>RequiresThen</c>, the first
-/// step makes the second happen, so that a follower restarts. With <c>NeedsFirst</c>, the second step is impossible if
-/// the first is. <c>NeedsFirstToAct</c> is a weaker form of that, which lets a follower that already runs keep running.
+/// A step is a planned action, such as the start of a resource on a node. A primitive is a single resource with an
+/// agent. A guest is a remote node that runs inside a resource, its container. Every <see cref="Link"/> makes the
+/// second step wait for the first, and its flags add to that:
+/// <list type="bullet">
+/// <item><c>Order</c> adds nothing.</item>
+/// <item><c>RequiresThen</c>: if the first step happens, so must the second. This restarts a follower.</item>
+/// <item><c>NeedsFirst</c>: if the first step is impossible, so is the second.</item>
+/// <item><c>NeedsFirstToAct</c>: like <c>NeedsFirst</c>, but a follower that already runs may keep running.</item>
+/// </list>
 /// A <c>Quirk</c> selects Pacemaker's behaviour, and is in force only when a Pacemaker configuration is planned.
 /// </remarks>
 internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTable steps)
@@ -33,11 +39,18 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
         foreach (var constraint in state.Input.Orders)
         {
             if (constraint.Sets.Count > 0) new OrderSetLinker(state, graph, this).LinkSets(constraint);
-            else
-                foreach (var first in state.Resolve(constraint.First))
-                    foreach (var then in state.Resolve(constraint.Then))
-                        if (first != then)
-                            AddConstraint(constraint, first, constraint.FirstAction, then, constraint.ThenAction);
+            else LinkPairConstraint(constraint);
+        }
+    }
+
+    /// <summary>Applies a constraint that has no resource sets to each pair of resources that it stands for.</summary>
+    private void LinkPairConstraint(OrderConstraint constraint)
+    {
+        foreach (var first in state.Resolve(constraint.First))
+        {
+            foreach (var then in state.Resolve(constraint.Then))
+                if (first != then)
+                    AddConstraint(constraint, first, constraint.FirstAction, then, constraint.ThenAction);
         }
     }
 
@@ -98,8 +111,10 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
         {
             var previous = instance.Children[index - 1];
             var member = instance.Children[index];
-            // A bundle's container keeps running while its address is recovered.
-            var startLink = instance.Definition.IsImplied && member.IsContainer ? Link.NeedsFirst : MandatoryLink;
+            // A bundle generates ("implies") a group of an address and a container. The container keeps running while
+            // its address is recovered, so that link must not restart it.
+            var isBundleContainer = instance.Definition.IsImplied && member.IsContainer;
+            var startLink = isBundleContainer ? Link.NeedsFirst : MandatoryLink;
             LinkSteps(previous, "start", member, "start", startLink);
             LinkSteps(previous, "promote", member, "promote", MandatoryLink);
             LinkSteps(member, "stop", previous, "stop", Link.NeedsFirst);
@@ -122,30 +137,29 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
         LinkResources(first, firstTask, then, thenTask, ChooseLink(constraint, first, then), constraint.RequireAll);
         AppliedOrders.Add((first, firstTask, then, thenTask));
         if (!constraint.Symmetrical) return;
-        firstTask = OrderConstraint.Inverse(firstTask);
-        thenTask = OrderConstraint.Inverse(thenTask);
-        // The tasks are now the inverse ones. If the constraint orders two stops, then its inverse orders two starts,
-        // and the follower restarts with the first resource as in any order of starts.
-        var causesRestarts = !StopOrder.IsStopOrDemote(firstTask) && !StopOrder.IsStopOrDemote(thenTask)
+        var inverseFirstTask = OrderConstraint.Inverse(firstTask);
+        var inverseThenTask = OrderConstraint.Inverse(thenTask);
+        // For example, the inverse of "stop A, then stop B" is "start B, then start A". A then restarts with B, as in
+        // any order of starts. An inverse order that involves a stop or a demotion restarts nothing.
+        var causesRestarts = !StopOrder.IsStopOrDemote(inverseFirstTask) && !StopOrder.IsStopOrDemote(inverseThenTask)
             && !state.HasQuirk(Quirk.StopOrdersRestartNothing);
-        var mandatoryLink = causesRestarts ? MandatoryLink : Link.NeedsFirst;
-        var link = constraint.Kind == OrderKind.Mandatory ? mandatoryLink : Link.Order;
-        LinkResources(then, thenTask, first, firstTask, link, requiresAll: true);
-        AppliedOrders.Add((then, thenTask, first, firstTask));
+        var linkIfMandatory = causesRestarts ? MandatoryLink : Link.NeedsFirst;
+        var link = constraint.Kind == OrderKind.Mandatory ? linkIfMandatory : Link.Order;
+        LinkResources(then, inverseThenTask, first, inverseFirstTask, link, requiresAll: true);
+        AppliedOrders.Add((then, inverseThenTask, first, inverseFirstTask));
     }
 
-    /// <summary>
-    /// Returns the link for the forward direction of a constraint; the first matching arm wins. A mandatory order that
-    /// is not symmetrical restarts its follower, unless that is a clone. In Pacemaker it restarts nothing.
-    /// </summary>
+    /// <summary>Returns the link for the forward direction of a constraint. The first matching arm wins.</summary>
     private Link ChooseLink(OrderConstraint constraint, Instance first, Instance then) => constraint switch
     {
         { Kind: OrderKind.Mandatory, Symmetrical: true } => MandatoryLink,
         // Pacemaker enforces the clone-min of a cloned primitive even for an optional or one-way order.
         _ when state.HasQuirk(Quirk.CloneMinIsStrict)
             && first is { Clone.Min: > 0, Children: [{ IsPrimitive: true }, ..] } => Link.NeedsFirst,
+        // In Pacemaker, a one-way (not symmetrical) mandatory order restarts nothing.
         { Kind: OrderKind.Mandatory } when state.HasQuirk(Quirk.OneWayOrdersAreWeak) => Link.NeedsFirstToAct,
         { Kind: OrderKind.Optional } when then.Meta["restart-type"] == "restart" => Link.RequiresThen,
+        // In Ocf, a one-way mandatory order restarts its follower, unless the follower is a clone.
         { Kind: OrderKind.Mandatory } => Link.NeedsFirstToAct | (then.Clone is null ? Link.RequiresThen : Link.Order),
         _ => Link.Order,
     };
@@ -232,7 +246,10 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
             }
     }
 
-    /// <summary>Returns the primitives that wait for an order. The addresses of a bundle do not wait.</summary>
+    /// <summary>
+    /// Returns the follower's primitives that must wait for the first resource. That is all of them, except for the IP
+    /// addresses in a group or clone that a bundle has generated ("implied").
+    /// </summary>
     private static Instance[] GetOrderedPrimitives(Instance then) =>
         then is { IsPrimitive: false, Definition.IsImplied: true }
             ? Array.FindAll(then.Primitives, each => each.Definition.Type != "IPaddr2")

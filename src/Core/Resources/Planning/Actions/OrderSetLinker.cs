@@ -3,9 +3,13 @@ using Ocf.Kernel;
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// Links the steps of an order constraint between resource sets. The members of a set act in sequence or in parallel,
-/// and the next set waits for all of them or for any one.
+/// Adds the edges for an order constraint between resource sets to the planner's graph of actions. The members of a set
+/// act in sequence or in parallel, and the next set waits for all of them or for any one.
 /// </summary>
+/// <remarks>
+/// A "task" is what the constraint orders, such as start or stop. A resource's "steps" are the actions that this plan
+/// has for it, so a resource that is stopped already has no step for the task stop.
+/// </remarks>
 internal sealed class OrderSetLinker(ClusterState state, ActionGraph graph, OrderLinker orders)
 {
     public void LinkSets(OrderConstraint constraint)
@@ -38,23 +42,7 @@ internal sealed class OrderSetLinker(ClusterState state, ActionGraph graph, Orde
         var laterMembers = ResolveMembers(later);
         if (!earlier.RequireAll)
         {
-            // Any one member of the earlier set is enough. A member that has no stop or demotion step has ended
-            // already, so the later set need not wait at all.
-            var isStopOrDemote = GetTask(earlier) is "stop" or "demote";
-            if (isStopOrDemote && earlierMembers.Exists(earlierMember => HasNoStep(earlierMember, GetTask(earlier))))
-                return;
-            // The gate is a pseudo-action that is possible if any step of the earlier set is.
-            var gate = graph.Add("one-or-more", instance: null, node: null, isRequired: false, minPredecessors: 1);
-            foreach (var earlierMember in earlierMembers.SelectMany(each => each.Primitives))
-                foreach (var action in orders.GetSteps(earlierMember).GetStepsForTask(GetTask(earlier)))
-                    ClusterAction.Connect(action, gate, Link.Order);
-            foreach (var laterMember in laterMembers.SelectMany(each => each.Primitives))
-                foreach (var action in orders.GetSteps(laterMember).GetStepsForTask(GetTask(later)))
-                    ClusterAction.Connect(gate, action, Link.NeedsFirst);
-            // The inverse order of the stops is only recorded in AppliedOrders. No link is added for it.
-            if (constraint.Symmetrical && (GetTask(earlier), GetTask(later)) is ("start", "start"))
-                orders.AppliedOrders.AddRange(from earlierMember in earlierMembers from laterMember in laterMembers
-                    select (laterMember, "stop", earlierMember, "stop"));
+            LinkAfterAnyMember(constraint, earlierMembers, GetTask(earlier), laterMembers, GetTask(later));
             return;
         }
 
@@ -64,5 +52,32 @@ internal sealed class OrderSetLinker(ClusterState state, ActionGraph graph, Orde
             foreach (var laterMember in later.Sequential ? laterMembers.Take(1) : laterMembers)
                 if (earlierMember != laterMember)
                     orders.AddConstraint(constraint, earlierMember, GetTask(earlier), laterMember, GetTask(later));
+    }
+
+    /// <summary>Makes the later members wait for any one of the earlier members.</summary>
+    private void LinkAfterAnyMember(
+        OrderConstraint constraint, List<Instance> earlierMembers, string earlierTask, List<Instance> laterMembers,
+        string laterTask)
+    {
+        // A member without a step for its stop or demotion is stopped or demoted already, so nobody needs to wait.
+        var isStopOrDemote = earlierTask is "stop" or "demote";
+        if (isStopOrDemote && earlierMembers.Exists(member => HasNoStep(member, earlierTask))) return;
+
+        // The gate is a pseudo-action between the two sets. It can run if at least one of the earlier steps can.
+        var gate = graph.Add("one-or-more", instance: null, node: null, isRequired: false, minPredecessors: 1);
+        foreach (var earlierMember in earlierMembers.SelectMany(each => each.Primitives))
+            foreach (var action in orders.GetSteps(earlierMember).GetStepsForTask(earlierTask))
+                ClusterAction.Connect(action, gate, Link.Order);
+        foreach (var laterMember in laterMembers.SelectMany(each => each.Primitives))
+            foreach (var action in orders.GetSteps(laterMember).GetStepsForTask(laterTask))
+                ClusterAction.Connect(gate, action, Link.NeedsFirst);
+
+        // A symmetrical order of starts implies the inverse order of the stops. That order gets no edge here, and is
+        // only recorded for ImpliedOrders to read.
+        if (constraint.Symmetrical && (earlierTask, laterTask) is ("start", "start"))
+            orders.AppliedOrders.AddRange(
+                from earlierMember in earlierMembers
+                from laterMember in laterMembers
+                select (laterMember, "stop", earlierMember, "stop"));
     }
 }

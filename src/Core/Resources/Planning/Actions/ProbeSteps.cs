@@ -10,7 +10,12 @@ namespace Ocf.Resources.Scheduling;
 /// <remarks>
 /// The cluster reaches a remote node through a resource, its <c>Connection</c>. A guest is a remote node inside another
 /// resource, the connection's <c>Container</c>. A resource's <c>Target</c> is the node that the plan has chosen for it,
-/// and is null if it is to be stopped.
+/// and is null if it is to be stopped. An <c>Instance</c> is any resource: a primitive, a group or a clone.
+/// <para>
+/// <c>ClusterAction.Connect(a, b, link)</c> orders action b after action a. <c>Link.Order</c> only orders them. With
+/// <c>Link.NeedsFirst</c>, b is also impossible if a is. <c>Link.NeedsFirstToAct</c> is the same, except that it lets a
+/// resource that already runs keep running.
+/// </para>
 /// </remarks>
 internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTable table)
 {
@@ -117,8 +122,9 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
         // Any instance may be active on the joining node. So make the starts of the other instances (the peers) depend
         // on this impossible probe. That forbids their starts, and even stops the peers that are running.
         // The peers may run all the same in two cases:
-        // - the clone is unique, and the probed instance is known to be active elsewhere,
-        // - the clone is anonymous, and any instance is active. Pacemaker does not allow this for a cloned group.
+        // - The clone is unique, and the probed instance is known to be active elsewhere.
+        // - The clone is anonymous, and any instance is active. Pacemaker does not allow this for a cloned group, which
+        //   the quirk below imitates. In a cloned group, the instance's parent is the group and not the clone.
         var stopsClonedGroup = state.HasQuirk(Quirk.JoiningNodeStopsGroups) && instance.Parent != clone;
         var mayPeersRun = settings.IsUnique
             ? instance.IsActive

@@ -12,7 +12,8 @@ internal sealed class ResourceSteps(Instance instance)
     public ClusterAction[] Stops { get; set; } = [];
 
     /// <summary>
-    /// Stops that will not happen. They block the stops of the earlier members of the group, and nothing else.
+    /// Stops that cannot happen. They block the stops of the earlier members of the group, and nothing else. Order
+    /// constraints refer to them by the task name "stay".
     /// </summary>
     public ClusterAction[] BlockedStops { get; set; } = [];
 
@@ -28,8 +29,8 @@ internal sealed class ResourceSteps(Instance instance)
     public bool NeedsReload { get; set; }
 
     /// <summary>
-    /// The node on which the resource counts for orders between instances on the same node: its target, or else where
-    /// it runs.
+    /// The node by which an order constraint pairs this instance with another instance on the same node. It is the
+    /// target node, or else the first node on which the instance runs.
     /// </summary>
     public Node? Node => Instance.Target ?? Instance.RunningOn.FirstOrDefault();
 
@@ -56,6 +57,7 @@ internal sealed class ResourceSteps(Instance instance)
     public void CheckInvariants()
     {
         Invariant.That(Instance.IsPrimitive);
+        // There is at most one stop for each node that runs the resource or has leftovers of it.
         Invariant.That(Stops.Length <= Instance.RunningOn.Length + Instance.LeftoverNodes.Length);
     }
 }

@@ -4,14 +4,14 @@ using Ocf.Kernel;
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// Creates the steps of each primitive by comparing its current role and node with those that placement has chosen. A
-/// resource that stays as it is gets steps too, not yet required, because another resource may require its restart.
+/// Creates the steps (stop, demote, start, promote) of each primitive resource, by comparing its current role and node
+/// with those that placement has chosen. The chosen node is called the target.
 /// </summary>
 /// <remarks>
-/// A step is planned if it is required and possible; <c>graph.Forbid</c> makes it impossible. A fixed step is never
-/// executed, and only shows the resource's state to linked steps. A resource is blocked by a failure until an operator
-/// cleans up, and is frozen if its ticket is lost. A <c>Quirk</c> selects Pacemaker's behaviour, and is in force only
-/// when a Pacemaker configuration is planned.
+/// A step is planned if it is both required and possible; <c>graph.Forbid</c> makes it impossible. A resource that
+/// moves from n1 to n2 gets a required stop on n1 and a required start on n2. A resource that stays on n1 gets a stop
+/// and a start too, but not required ones, because another resource may still require its restart. A <c>Quirk</c>
+/// selects Pacemaker's behaviour, and is in force only when a Pacemaker configuration is planned.
 /// </remarks>
 internal sealed class StepPlanner(ClusterState state, ActionGraph graph, FencingSteps fencing)
 {
@@ -26,8 +26,8 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
     }
 
     /// <summary>
-    /// Creates fixed steps for an unmanaged resource. The cluster does not act on it, and its dependents see its
-    /// current state.
+    /// Creates the steps of an unmanaged resource, on which the cluster does not act. The start and the promotion are
+    /// fixed: they are never executed, and only show the resource's current state to the steps of its dependents.
     /// </summary>
     private void PlanUnmanaged(Instance instance, ResourceSteps steps)
     {
@@ -38,15 +38,24 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         // The start stays possible, and so satisfies the dependents, only if the resource runs on a working node.
         var isRunningOnline = instance.RunningOn is [{ IsOnline: true, IsPending: false }, ..];
         if (!isRunningOnline) graph.Forbid(steps.Start, "unmanaged");
+        // A failure blocks a resource until an operator cleans up. The loss of its ticket freezes a resource.
         if (instance.IsBlocked) graph.Forbid(steps.Start, "a failure blocks " + instance.Id);
         if (instance.IsFrozen) graph.Forbid(steps.Start, "a ticket was lost");
+
+        // Likewise, the promotion stays possible only if the resource is promoted on an online node. Pacemaker also
+        // forbids it for a frozen resource, and for an orphan (a resource that is no longer configured).
         var isPromotedOnline = instance is { Role: Role.Promoted, RunningOn: [{ IsOnline: true }, ..] };
         var isOrphanOrFrozen = instance.IsOrphan || instance.IsFrozen;
         if (!isPromotedOnline || (isOrphanOrFrozen && state.HasQuirk(Quirk.FrozenIsNoCompany)))
             graph.Forbid(steps.Promote, "unmanaged");
         if (instance.Target is not null && FindQuorumRefusal(instance, staysOnNode: true) is { } refusal)
             graph.Forbid(steps.Start, refusal);
-        // Add impossible stops, which hold back the stops that are ordered after them.
+        AddImpossibleStops(instance, steps);
+    }
+
+    /// <summary>Adds impossible stops for an unmanaged resource, to hold back the stops ordered after them.</summary>
+    private void AddImpossibleStops(Instance instance, ResourceSteps steps)
+    {
         // - For a blocked or frozen resource they go into Stops, so they affect every order.
         // - For any other group member they go into BlockedStops, so they affect only the earlier members of the group.
         //   A group stops from its last member backwards, and never past a member that must keep running.
@@ -84,10 +93,11 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
                 state.HasQuirk(Quirk.LeftoverPreventsMigration) && instance.LeftoverNodes is [_, ..];
             if (!isPreventedByLeftover) migratingStart.IsMigration = true;
         }
+
         AddPromotion(instance, mustStop, staysOnNode, steps);
         if (steps.Start is not { } start) return;
-        // With multiple-active=stop_unexpected, only the other copies stop. The copy on the target keeps running, so
-        // its stop and start become pseudo-actions, which no node executes.
+        // With multiple-active=stop_unexpected, a resource that runs on several nodes keeps running on the target, and
+        // stops only on the others. So the stop and start on the target become pseudo-actions, which no node executes.
         var keepsExpectedCopy = !staysOnNode && !needsRestart && instance.Meta["multiple-active"] == "stop_unexpected";
         if (keepsExpectedCopy && steps.FindStopOn(target) is { } targetStop)
         {
@@ -106,7 +116,7 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         }
     }
 
-    /// <summary>Whether the resource already runs on its target, and on no other node that counts.</summary>
+    /// <summary>Whether the resource already runs on its target, and nowhere else except on lost nodes.</summary>
     private bool StaysOnTarget(Instance instance)
     {
         var target = instance.Target;
@@ -123,6 +133,7 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
     {
         if (instance.IsFailed && !instance.RecoversByDemotion) return true;
         if (instance.MustRestart || parameterChange == Change.Restart) return true;
+        // Pacemaker also restarts a resource that is only inferred to run where a migration must have left it.
         if (instance.IsOnlyInferred && state.HasQuirk(Quirk.DoubtfulCopyRestarts)) return true;
         // A resource that is found promoted, but is not in a promotable clone, is restarted.
         return instance.Role == Role.Promoted && instance.EnclosingClone is not { Clone.IsPromotable: true };
@@ -135,7 +146,11 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         return target is null ? "node availability" : "";
     }
 
-    /// <summary>Returns how an instance's start depends on one of its own stops.</summary>
+    /// <summary>
+    /// Returns how an instance's start depends on one of its own stops. In the names of links, <c>First</c> is the
+    /// earlier step (the stop) and <c>Then</c> the later one (the start). <c>Needs…</c> makes the later step impossible
+    /// if the earlier one is. <c>Requires…</c> makes the named step required if the other one is.
+    /// </summary>
     private static Link ChooseStopToStartLink(ClusterAction stop, Instance instance, bool staysOnNode)
     {
         // A resource that moves cannot start unless it can be stopped where it runs.
@@ -156,6 +171,7 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         var isJoining = node is { IsPending: true, IsUnclean: false };
         if (isJoining) graph.Forbid(stop, "the node is still joining");
         steps.Stops = [.. steps.Stops, stop];
+        // Pacemaker demotes a promoted resource on every node where it runs, and not only where it is promoted.
         var needsDemotion = state.HasQuirk(Quirk.DemotesEveryCopy)
             ? instance.Role == Role.Promoted
             : instance.PromotedOn.Contains(node);
@@ -210,6 +226,7 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         var isRequired = shouldBePromoted && (mustStop || !isAlreadyPromoted);
         var promote = graph.Add(AgentAction.Promote, instance, instance.Target, isRequired);
         steps.Promote = promote;
+        // A quorum freeze lets an instance keep its promoted role. In Pacemaker that holds even if the instance moves.
         var mayKeepRole =
             isAlreadyPromoted || (state.HasQuirk(Quirk.RoleMovesWithInstance) && instance.Role == Role.Promoted);
         if (!shouldBePromoted) graph.Forbid(promote, "not to be promoted");
@@ -217,6 +234,8 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         if (steps.Start is { } start && shouldBePromoted)
             ClusterAction.Connect(start, promote, Link.RequiresThen | Link.NeedsFirst);
         fencing.OrderPromotionAfterFencing(promote);
+
+        // AddStop has created the demotions. Require them where needed, and order a promotion after them.
         foreach (var demote in steps.Demotes)
         {
             if (!shouldBePromoted)

@@ -43,8 +43,8 @@ internal sealed class Transition
     {
         Orders.LinkAll();
         Graph.PropagateImpossibility();
-        // Pacemaker needs no check of promoted-max here, because there a clone does all its demotions before any
-        // promotion. A quirk selects Pacemaker's behaviour.
+        // With the quirk ChangesInPhases, a clone does all its demotions before any promotion, as in Pacemaker, and so
+        // cannot exceed promoted-max. Without the quirk, that limit must be checked here.
         if (!_state.HasQuirk(Quirk.ChangesInPhases))
         {
             var isAnyCloneAtLimit = false;

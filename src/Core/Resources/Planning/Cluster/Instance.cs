@@ -60,7 +60,9 @@ internal sealed class Instance(
 
     public int Priority { get; } = settings.Priority ?? 0;
 
-    /// <summary>Whether a node has the resource although the configuration does not, or has fewer instances.</summary>
+    /// <summary>
+    /// Whether a node has a record of this resource, although the configuration lacks it or allows fewer instances.
+    /// </summary>
     public bool IsOrphan { get; init; }
 
     public bool IsManaged { get; set; } = true;
@@ -154,7 +156,7 @@ internal sealed class Instance(
     /// </summary>
     public int BestPromotionScore { get; set; }
 
-    /// <summary>Where an instance of a clone runs, if it has no reason to change places with another one.</summary>
+    /// <summary>The node on which this clone instance runs and should stay; null if it may have to move.</summary>
     public Node? NodeToKeep { get; set; }
 
     /// <summary>

@@ -7,6 +7,11 @@ namespace Ocf.Resources.Scheduling;
 /// Creates the scheduler's <see cref="Instance"/> objects from the resource definitions. Every clone gets its numbered
 /// instances, and defaults are filled in.
 /// </summary>
+/// <remarks>
+/// Instances form a tree. A clone <c>db-clone</c> of the resource <c>db</c> has the children <c>db:0</c>, <c>db:1</c>
+/// and so on. The leaves are "primitives": resources that an agent runs. An instance's <c>Clone</c> holds its clone
+/// settings, and is null unless the instance is itself a clone.
+/// </remarks>
 internal sealed class InstanceBuilder(ClusterState state)
 {
     private int NodeCount => state.Nodes.Count;
@@ -48,13 +53,13 @@ internal sealed class InstanceBuilder(ClusterState state)
     }
 
     /// <summary>
-    /// Assigns a node's record of a primitive to an instance of an anonymous clone, and returns that instance's
-    /// primitive. The instances are interchangeable, so the choices are, in this order:
+    /// Chooses the instance to which a node's record of a primitive belongs, and returns that instance's primitive. The
+    /// clone is anonymous, which means that its instances are interchangeable. The choices are, in this order:
     /// <list type="number">
-    /// <item>The instance that belongs on the node, because its bundle container is that node or another of its members
-    /// runs there, unless it already has this primitive running there.</item>
-    /// <item>The first instance that runs nowhere. A second active copy on the same node does not get one.</item>
-    /// <item>A new orphan instance if the copy is active, and null if it is not.</item>
+    /// <item>The instance that is on the node already: the node is its bundle container, or another resource of the
+    /// cloned group runs there. It is passed over if its copy of this primitive is already running there.</item>
+    /// <item>The first instance that runs nowhere, unless the record shows a second active copy on the node.</item>
+    /// <item>A new orphan instance if the record shows an active copy, and otherwise null.</item>
     /// </list>
     /// </summary>
     public Instance? MatchAnonymousInstance(Instance clone, string definitionId, Node node, bool isActive)
@@ -103,7 +108,7 @@ internal sealed class InstanceBuilder(ClusterState state)
         state.Register(instance);
         if (instance.Clone is { } clone)
         {
-            // A clone without any instance still has one, so that its resource has a place in the status.
+            // Even a clone with a maximum of zero gets one instance, an orphan, so that the status lists its resource.
             var instances = new Instance[Math.Max(1, clone.Max)];
             for (var instanceNumber = 0; instanceNumber < instances.Length; instanceNumber++)
             {

@@ -71,15 +71,18 @@ internal static class RemoteNodes
     /// </summary>
     public static void FenceAfterConnectionFailure(ClusterState state, Instance connection)
     {
-        // Skip a node whose record says that it has been fenced already.
-        if (state.Options.FencingEnabled && connection.RemoteNode is { Record: not { Fenced: true } } node)
-            node.MarkForFencing("remote connection is unrecoverable");
+        if (!state.Options.FencingEnabled || connection.RemoteNode is not { } node) return;
+        var isAlreadyFenced = node.Record is { Fenced: true };
+        if (!isAlreadyFenced) node.MarkForFencing("remote connection is unrecoverable");
     }
 
     /// <summary>
-    /// Whether a resource that was last recorded on a disconnected node may still run there. As a side effect, if
-    /// fencing is enabled and the node is not under maintenance, this marks the node for fencing: a guest if its
-    /// container is active, and any other remote node unless the plan connects to it again.
+    /// Whether a resource that was last recorded on a disconnected node may still run there. If fencing is enabled and
+    /// the node is not under maintenance, this also marks the node for fencing:
+    /// <list type="bullet">
+    /// <item>a guest, if its container is active;</item>
+    /// <item>any other remote node, unless the plan connects to it again.</item>
+    /// </list>
     /// </summary>
     public static bool MayStillRunOn(ClusterState state, Node node, Instance instance)
     {
@@ -121,7 +124,7 @@ internal static class RemoteNodes
         node.IsOnline = IsHealthy(connection) && (connection.Container is null || IsHealthy(connection.Container));
         if (connection.Container is { } container)
         {
-            // A guest is lost when its container is, or the member that hosts the container or the connection.
+            // A guest is lost if its container or its connection has failed, or runs on a lost member.
             if (connection.IsFailed) container.IsFailed = true;
             var isLost = container.IsFailed || container.RunningOn.Concat(connection.RunningOn)
                 .Any(hostNode => hostNode is { IsUnclean: true, IsOnline: false, IsRemote: false });

@@ -14,22 +14,26 @@ namespace Ocf.Resources;
 /// <param name="IsSymmetrical">The user must also be stopped or demoted before the providers are.</param>
 internal sealed record OrderRequirement(ResourceRole User, ResourceRole[] Providers, bool IsSymmetrical)
 {
-    /// <summary>The user needs the instance on its own node, because of <c>interleave</c> or a colocation.</summary>
+    /// <summary>
+    /// Whether the user needs the provider to be active on the user's own node, because of <c>interleave</c> or a
+    /// colocation.
+    /// </summary>
     public bool IsLocal { get; init; }
 
-    /// <summary>How many instances must be present (<c>clone-min</c>).</summary>
+    /// <summary>How many instances of the provider must be active (<c>clone-min</c>).</summary>
     public int MinInstances { get; init; } = 1;
 
-    /// <summary>The provider is a single resource, and no clone.</summary>
+    /// <summary>Whether there is exactly one provider, and it is not a clone.</summary>
     public bool HasSoleProvider { get; init; }
 
-    /// <summary>The user is a clone that restarts whenever an instance of the provider begins.</summary>
+    /// <summary>Whether the user is a clone that restarts whenever an instance of the provider begins.</summary>
     public bool RestartsWithAnyInstance { get; init; }
 }
 
 /// <summary>
-/// The mandatory orders of a configuration, between the roles of its primitives (paper 4.4.5). An order between a stop
-/// and a start, or a one-way order of two stops, applies only if both actions happen, and so is not among them.
+/// Translates the mandatory orders of a configuration into <see cref="OrderRequirement"/> objects between the roles of
+/// single resources (paper 4.4.5). Two kinds of order yield no requirement, because they apply only if both actions
+/// happen: an order between a stop and a start, and a non-symmetrical order of two stops.
 /// </summary>
 /// <remarks>
 /// This folder holds the mandatory constraints of a configuration in forms that can be checked directly.
@@ -44,8 +48,10 @@ internal sealed class MandatoryOrders
     // Those that use a node attribute or the unpromoted role are left out.
     private readonly ILookup<(int Group, int PrimaryGroup), ColocationConstraint> _colocations;
 
-    // The requirements by the index of the user's role, and the symmetrical ones by that of each provider's role.
+    // All requirements, by the index of the user's role.
     private readonly ILookup<int, OrderRequirement> _byUser;
+
+    // The symmetrical requirements, by the index of each provider's role.
     private readonly ILookup<int, OrderRequirement> _byProvider;
 
     public MandatoryOrders(ClusterConfiguration cluster)
@@ -61,17 +67,19 @@ internal sealed class MandatoryOrders
             .. cluster.Orders.Where(order => order.Kind == OrderKind.Mandatory).SelectMany(GetRequirements),
         ];
         _byUser = All.ToLookup(requirement => requirement.User.Index);
-        _byProvider = All.Where(requirement => requirement.IsSymmetrical)
-            .SelectMany(
-                requirement => requirement.Providers, (requirement, provider) => (provider.Index, Need: requirement))
-            .ToLookup(each => each.Index, each => each.Need);
+        var providerEntries =
+            from requirement in All
+            where requirement.IsSymmetrical
+            from provider in requirement.Providers
+            select (ProviderIndex: provider.Index, Requirement: requirement);
+        _byProvider = providerEntries.ToLookup(each => each.ProviderIndex, each => each.Requirement);
     }
 
     public OrderRequirement[] All { get; }
 
     public IEnumerable<OrderRequirement> GetRequirements(ResourceRole user) => _byUser[user.Index];
 
-    /// <summary>The symmetrical orders in which that role comes first.</summary>
+    /// <summary>Returns the symmetrical requirements in which the given role is a provider.</summary>
     public IEnumerable<OrderRequirement> GetRequirementsOnProvider(ResourceRole provider) =>
         _byProvider[provider.Index];
 
@@ -98,8 +106,8 @@ internal sealed class MandatoryOrders
             return [CreateRequirement(order, ResolveRole(order.Then, member: 0, order.ThenAction), [.. providers])];
         }
 
-        // "Stop first, then stop then" implies an order of starts only if it is symmetrical and has no resource sets.
-        // The roles are then swapped: First, which stops earlier, is the user.
+        // "Stop A, then stop B" implies "start B, then start A", but only if the order is symmetrical and has no
+        // resource sets. So First (A) is the user, and Then (B) is the provider.
         if (order is not { Symmetrical: true, Sets: [] }) return [];
         var user = ResolveRole(order.First, member: 0, order.FirstAction);
         return [CreateRequirement(order, user, [ResolveRole(order.Then, member: ^1, order.ThenAction)])];
@@ -117,6 +125,8 @@ internal sealed class MandatoryOrders
         var userGroup = GetGroup(user);
         var providerGroup = GetGroup(provider);
         var providerClone = providerGroup.CloneOptions;
+        // An interleaved clone waits only for the provider's instance on its own node. That does not apply if the
+        // provider has a clone-min, or if any one instance is enough for the order (RequireAll is false).
         var isInterleaved =
             providerClone is { Min: 0 } && userGroup.CloneOptions is { IsInterleaved: true } && order.RequireAll;
         // A colocation counts only if it covers these roles. One that binds only the user's promoted role does not
@@ -127,6 +137,7 @@ internal sealed class MandatoryOrders
         return requirement with
         {
             IsLocal = isInterleaved || isColocated,
+            // clone-min, but at least one and at most clone-max.
             MinInstances = providerClone is null ? 1 : Math.Clamp(providerClone.Min, 1, Math.Max(1, providerClone.Max)),
             HasSoleProvider = providerClone is null,
             RestartsWithAnyInstance =

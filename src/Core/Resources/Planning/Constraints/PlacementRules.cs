@@ -4,29 +4,31 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Resources;
 
 /// <summary>
-/// A hard constraint for the placement search. The dependent role may run on a node only if one of the primaries runs
-/// in the same place (see <paramref name="Attribute"/>). With <c>IsAntiColocation</c> it may run there only if none
-/// does. "Primary" means the other side of the constraint here, and not the promoted role.
+/// A hard constraint for the placement search: the dependent role may run on a node only if one of the primaries runs
+/// there too. With <c>IsAntiColocation</c>, it may run there only if none does. "Primary" means the other side of the
+/// constraint here, and not the promoted role.
 /// </summary>
 /// <param name="Attribute">
-/// Nodes with the same value of this attribute count as one place. Null if the primary may run on any node.
+/// A node attribute. All nodes with the same value of it count as one node for this rule, such as the nodes of a rack.
+/// Null if the primary only has to run somewhere.
 /// </param>
 internal sealed record PlacementRule(ResourceRole Dependent, ResourceRole[] Primaries, string? Attribute)
 {
-    /// <summary>The built-in attribute with the node's name, which makes each node a place of its own.</summary>
+    /// <summary>The built-in attribute with the node's name. No two nodes share its value.</summary>
     public const string SameNode = "#uname";
 
     public bool IsAntiColocation { get; init; }
 
+    /// <summary>How many instances of the primary must be active (<c>clone-min</c>).</summary>
     public int MinInstances { get; init; } = 1;
 
-    /// <summary>Whether the rule applies only to the start of the dependent, as that of a one-way order does.</summary>
+    /// <summary>Whether the rule only restricts the dependent's start, as for a non-symmetrical order.</summary>
     public bool IsOnlyForStart { get; init; }
 
     /// <summary>Whether the rule comes from an order, so that the dependent restarts if the primary moves.</summary>
     public bool IsOrder { get; init; }
 
-    /// <summary>The primary may be moved for the sake of the dependent, as by <c>influence</c>.</summary>
+    /// <summary>Whether the primary may be moved so that the dependent can run (the option <c>influence</c>).</summary>
     public bool Influences { get; init; }
 }
 
@@ -68,6 +70,8 @@ internal sealed class PlacementRules
             // A member can be promoted only where it runs.
             if (group.IsPromotable) yield return new PlacementRule(promoted, [started], PlacementRule.SameNode);
             if (position == 0) continue;
+
+            // A member runs on the node of the previous member, and starts after it.
             var previous = new ResourceRole(member.Index - 1);
             yield return new PlacementRule(started, [previous], PlacementRule.SameNode)
             {
@@ -97,6 +101,8 @@ internal sealed class PlacementRules
         if (Math.Abs(colocation.Score) < Score.Infinity) return [];
         var isAntiColocation = colocation.Score < 0;
         var needsUnpromoted = colocation.PrimaryRole == Role.Unpromoted;
+
+        // The cases that return no rule, here and below, are left to the scheduler.
         if (colocation.DependentRole == Role.Unpromoted || (needsUnpromoted && isAntiColocation)) return [];
         var dependent = ResolveRole(colocation.Dependent, member: 0, colocation.DependentRole);
         var primary = ResolveRole(colocation.Primary, isAntiColocation ? 0 : ^1, colocation.PrimaryRole);
@@ -109,12 +115,14 @@ internal sealed class PlacementRules
         if (!needsUnpromoted) return [rule];
 
         // The dependent needs an unpromoted instance. That takes two rules: run where the primary runs, and avoid where
-        // it is promoted. This fails with a node attribute, because one value may cover nodes with both roles.
+        // it is promoted. With a node attribute these two would be wrong, because the nodes that share one value of the
+        // attribute may hold both a promoted and an unpromoted instance.
         var promoted = primary with { IsPromoted = true };
         if (IsUniqueClonePromotedRole(promoted) || colocation.NodeAttribute is not null) return [];
         return [rule, rule with { Primaries = [promoted], IsAntiColocation = true }];
     }
 
+    /// <summary>Returns the role of the resource with this id, or of the given member if the id is a group's.</summary>
     private ResourceRole ResolveRole(string id, Index member, Role role) =>
         new(StopOrder.GetStep(_cluster, id, member, "start").Resource, role == Role.Promoted);
 

@@ -115,8 +115,10 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
         var state = CopyState.Stopped;
         if (lastState == ResourceState.Promoted && resource.IsPromotable) state = CopyState.Promoted;
         else if (detached.IsActiveOn(node, resource.Id)) state = CopyState.Started;
-        return new(
-            state) { PromotionScore = resource.IsPromotable ? StaleStatePolicy.GetRoleKeepingScore(lastState) : null };
+        return new(state)
+        {
+            PromotionScore = resource.IsPromotable ? StaleStatePolicy.GetRoleKeepingScore(lastState) : null,
+        };
     }
 
     /// <summary>
@@ -126,32 +128,40 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
     private static int? GetPromotionScore(in Situation situation, Resource resource, NodeId node, ResourceState state)
     {
         if (!resource.IsPromotable) return null;
-        // A score is suspect if its instance has failed, or if the log has not committed a newer score in time. While
-        // all promoted slots are in use, a suspect score is not trusted. That keeps a healthy primary from being
-        // displaced by a replica that has promoted itself, or by a score that is out of date.
+        // A score is suspect if its instance has failed, or if the replicated log has not committed a newer score in
+        // time. While the resource has as many primaries as it may have, a suspect score is not trusted. Otherwise a
+        // healthy primary could be displaced by a replica that has promoted itself, or by an outdated score.
         var status = situation.Table[node, resource.Index];
         var isFailing = status.FailCount > 0 && (state is ResourceState.Failed or ResourceState.Stopping);
         var isScoreSuspect = status.HasOverdueScore || status.IsFailedPrimary || isFailing;
         var mayDisplacePrimary = isScoreSuspect
             && situation.Table.In(resource.Index, ResourceState.Promoted).Count >= resource.MaxPromoted;
-        // Also distrust it if the replicated state, which holds the scores, may be outdated here or for that node.
+        // The scores are stored in the replicated state. So a score is not trusted either if that state may be outdated
+        // on the planning node (IsStale), or on the instance's node (CatchingUp).
         var mustKeepRole = situation.IsStale || situation.CatchingUp.Contains(node) || mayDisplacePrimary;
         var score = mustKeepRole
             ? StaleStatePolicy.GetRoleKeepingScore(state)
             : situation.GetPromotionScore(resource.Index, node);
-        // An inactive instance has no score, because its last score belongs to a run that has ended. Minus infinity is
-        // kept, though. Otherwise the primary would be demoted for an instance that then cannot take over.
+        // An inactive instance has no score, because its last score belongs to a run that has ended. The exception is
+        // minus infinity, which forbids a promotion. If that were dropped, the planner might demote the primary in
+        // favour of this instance, which then could not take over.
         var isInactive = state is ResourceState.Unknown or ResourceState.Stopped or ResourceState.Starting;
         if (isInactive && score != Score.MinusInfinity) return null;
         return score;
     }
 
-    /// <summary>
-    /// Classifies a copy that has failed or is stopping. It is normally broken. But if the resource is no clone and
-    /// runs healthily on exactly one other node, a failed probe or a stop under way here must not interrupt it there,
-    /// so this copy is only a leftover. If the other copy has to be recovered anyway, this one counts as started. The
-    /// planner then sees the resource active twice, and stops both copies first.
-    /// </summary>
+    /// <summary>Classifies a copy that has failed or is stopping.</summary>
+    /// <remarks>
+    /// Such a copy is normally <see cref="CopyState.Broken"/>. The exception is a resource that is no clone and runs on
+    /// exactly one other node. Say that a probe has failed on n1, while the resource runs on n2:
+    /// <list type="bullet">
+    /// <item>If n2's copy is healthy, it must not be interrupted. So n1's copy is only a leftover.</item>
+    /// <item>
+    /// If n2's copy is broken too, n1's copy counts as started. The planner then sees the resource active twice, and
+    /// stops both copies before it starts one.
+    /// </item>
+    /// </list>
+    /// </remarks>
     private static Copy ClassifyFailedOrStopping(in Situation situation, Resource resource)
     {
         var running = situation.Table.RunningOn(resource.Index) & situation.Members;
@@ -185,10 +195,11 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
         var expecting = situation.Members & table.In(index, ResourceState.Expected);
         // A node that was down may still expect an earlier migration, and no report says where this one went.
         if (expecting.Count > 1) return NodeSet.Empty;
-        // The target is the node that expects the resource, or that is starting it. For a clone, a starting node may be
-        // starting another instance, so it counts only if no node expects one.
-        return resource.CloneOptions is not null && !expecting.IsEmpty
-            ? expecting
-            : expecting | (situation.Members & table.In(index, ResourceState.Starting));
+
+        // The target is the node that expects the resource, or that is already starting it. For a clone, a starting
+        // node may be starting another instance, so starting nodes count only if no node expects the resource.
+        if (resource.CloneOptions is not null && !expecting.IsEmpty) return expecting;
+        var starting = situation.Members & table.In(index, ResourceState.Starting);
+        return expecting | starting;
     }
 }

@@ -20,10 +20,13 @@ internal readonly record struct DynamicScore(int Group, int Member, NodeSet Node
 /// configured ones.
 /// </summary>
 /// <remarks>
-/// <c>group.Members</c> are the resources of a group, whereas <c>situation.Members</c> are the nodes of the view. The
-/// situation is stale while the coordinator's copy of the replicated state, which holds the node attributes, may be
-/// outdated. A resource is blocked on a node if it has failed there with <c>on-fail: block</c>, and so must be left as
-/// it is. The primary of a group is the group with which it is colocated, and the group is that primary's follower.
+/// The terms of this file:
+/// - <c>group.Members</c> are the resources of a group, whereas <c>situation.Members</c> are the nodes of the view.
+/// - <c>situation.Table</c> has the reported state of each resource on each node. Its queries return sets of nodes.
+/// - The situation is stale while the coordinator's copy of the replicated state (with the node attributes) may be
+///   outdated.
+/// - A resource is blocked on a node if it has failed there with <c>on-fail: block</c>, and so must be left as it is.
+/// - If group A is colocated with group B, then A is a follower, and B is its primary.
 /// </remarks>
 internal readonly struct DynamicScoreBuilder(
     SchedulerModel model, Situation situation, LostNodes losses, List<DynamicScore> scores)
@@ -41,14 +44,7 @@ internal readonly struct DynamicScoreBuilder(
     public void AddScores(ResourceGroup group)
     {
         AddBans(group);
-        // If any node is unsteady (degraded, out of space or often fenced), prefer the other nodes. A follower gets no
-        // bonus of its own, because its scores are added to its primary's. There two bonuses would add up to INFINITY,
-        // and tie with an operator's move (scenario a-switchover-works-beside-a-degraded-node).
-        var hasUnsteadyMember = situation.Unsteady.Overlaps(situation.Members);
-        if (hasUnsteadyMember && !model.FollowerGroups.Contains(group.Index))
-            foreach (var node in situation.Members - situation.Unsteady)
-                if (group.Scores[node.Index] >= 0)
-                    AddScores(group, NodeSet.Of(node), SteadyNodeBonus, ReasonKind.Unsteady);
+        AddSteadyNodeBonus(group);
 
         // For a promotable clone, an operator's move applies to the promoted role.
         var role = group.CloneOptions is null ? Role.Unknown : Role.Promoted;
@@ -57,7 +53,26 @@ internal readonly struct DynamicScoreBuilder(
         else if (FindPreferredNode(group) is var (preferredNode, score, reasonKind))
             AddScores(group, NodeSet.Of(preferredNode), score, reasonKind, role);
 
-        // While the node attributes may be outdated, a group that is placed by them stays where it is.
+        AddStaleStateScores(group);
+    }
+
+    /// <summary>If any node is unsteady (degraded, out of space or often fenced), prefers the other nodes.</summary>
+    private void AddSteadyNodeBonus(ResourceGroup group)
+    {
+        if (!situation.Unsteady.Overlaps(situation.Members)) return;
+        // A follower gets no bonus of its own, because its scores are added to its primary's. Two bonuses would add up
+        // to INFINITY, and tie with an operator's move (scenario a-switchover-works-beside-a-degraded-node).
+        if (model.FollowerGroups.Contains(group.Index)) return;
+        foreach (var node in situation.Members - situation.Unsteady)
+        {
+            // The bonus must not override a configured negative score.
+            if (group.Scores[node.Index] >= 0) AddScores(group, NodeSet.Of(node), SteadyNodeBonus, ReasonKind.Unsteady);
+        }
+    }
+
+    /// <summary>While the node attributes may be outdated, keeps a group that is placed by them where it is.</summary>
+    private void AddStaleStateScores(ResourceGroup group)
+    {
         if (!situation.IsStale || !model.GetStalePolicy(situation).NeedsCurrentState(group)) return;
         var table = situation.Table;
         var firstResource = group.Members[0].Index;
@@ -80,17 +95,15 @@ internal readonly struct DynamicScoreBuilder(
             new DynamicScore(group.Index, member, nodes, Score.MinusInfinity, Role.Unknown, new(reasonKind, subject)));
     }
 
-    /// <summary>
-    /// Adds the group's bans. A group runs as a whole, so it avoids each node that cannot run one of its enabled,
-    /// critical members. If no node can, none of them runs.
-    /// </summary>
+    /// <summary>Adds all bans of the group: first those that concern it as a whole, then those of its resources.</summary>
     private void AddBans(ResourceGroup group)
     {
         var table = situation.Table;
         var memberNodes = situation.Members;
         var nodesWhereBlocked = NodeSet.Empty;
-        // A placement lock keeps a group stopped after its node has left, or after it ran twice. A lock that is still
-        // being written counts already, or the plan would make room for a move that never comes.
+        // A placement lock keeps a group stopped after its node has shut down (shutdown-lock), or after it ran on two
+        // nodes (multiple-active; such a lock has no node). A "missing" lock is one that is still being written. It
+        // counts already, or the plan would make room for a move that never comes.
         var placementLock = PlacementLock.FindMissingLock(group, situation) ?? situation.LockOn(group);
         if (placementLock is not null && placementLock.KeepsStopped(situation))
             AddBan(
@@ -99,6 +112,7 @@ internal readonly struct DynamicScoreBuilder(
         if (QuorumScopeRules.HasLostZoneQuorum(group, situation))
             AddBan(group, memberNodes, ReasonKind.ZoneQuorum, group.QuorumScope);
 
+        // Do not start the group on a remote node that is about to stop its resources.
         var nodesWhereStopped = table.In(group.Members[0].Index, ResourceState.Stopped);
         AddBan(group, FindRemotesLeavingWithLastMember() & nodesWhereStopped, ReasonKind.Leaving);
 
@@ -116,6 +130,17 @@ internal readonly struct DynamicScoreBuilder(
         // Do not start the group on a member whose attributes may still be those of its previous boot.
         var catchingUp = situation.CatchingUp & nodesWhereStopped;
         if (model.Stale.NeedsCurrentState(group)) AddBan(group, catchingUp - nodesWhereBlocked, ReasonKind.StaleState);
+        AddResourceBans(group, nodesWhereBlocked);
+    }
+
+    /// <summary>
+    /// Bans the nodes that cannot run one of the group's enabled resources. A group runs as a whole, so it avoids each
+    /// node that cannot run one of its critical resources. For any other resource, only that resource is banned.
+    /// </summary>
+    private void AddResourceBans(ResourceGroup group, NodeSet nodesWhereBlocked)
+    {
+        var table = situation.Table;
+        var memberNodes = situation.Members;
         var criticalCount = group.CriticalMemberCount;
         for (var i = 0; i < situation.GetEnabledMemberCount(group); i++)
         {
@@ -139,7 +164,8 @@ internal readonly struct DynamicScoreBuilder(
 
             AddBan(group, FindNodesBlockedByRivals(index) - exemptNodes, ReasonKind.Rival, id, bannedMember);
             // If any member node reports an invalid configuration, no node can run the resource.
-            if (group.CloneOptions is null && table.InvalidSays(index).Overlaps(memberNodes))
+            var nodesReportingInvalid = table.InvalidSays(index);
+            if (group.CloneOptions is null && nodesReportingInvalid.Overlaps(memberNodes))
                 AddBan(group, memberNodes, ReasonKind.Invalid, id, bannedMember);
         }
     }
@@ -154,10 +180,10 @@ internal readonly struct DynamicScoreBuilder(
         var areAllMembersLeaving = situation.Leaving.Contains(situation.Members & cluster.MemberNodes);
         if (!areAllMembersLeaving) return NodeSet.Empty;
         var remotes = situation.Members & cluster.RemoteNodes;
-        // These two policies let a remote node keep its resources, unless it has a plain watchdog.
-        return cluster.Properties.NoQuorumPolicy is NoQuorumPolicy.Freeze or NoQuorumPolicy.Ignore
-            ? remotes.Where(node => cluster.FindWatchdog(node) is { IsPoisonPill: false })
-            : remotes;
+        var mayKeepResources = cluster.Properties.NoQuorumPolicy is NoQuorumPolicy.Freeze or NoQuorumPolicy.Ignore;
+        if (!mayKeepResources) return remotes;
+        // Even under these two policies, a remote node loses its resources if it has a watchdog without a poison pill.
+        return remotes.Where(node => cluster.FindWatchdog(node) is { IsPoisonPill: false });
     }
 
     /// <summary>
@@ -188,9 +214,11 @@ internal readonly struct DynamicScoreBuilder(
     /// </summary>
     private NodeSet FindPinnedNodes(ResourceGroup group)
     {
-        // A detached node that is known to run no part of the group holds up no start, so it does not count as lost.
+        // A detached node (Spared) that is known to run no part of the group holds up no start, so it does not count as
+        // lost.
         var harmlessDetachedNodes = losses.Spared & situation.Detached.GetNodesWithAllStopped(group.Members);
         var lost = losses.NotKnownOff - harmlessDetachedNodes;
+        // LacksAttributes means protocol level 1, which has no node attributes to wait for.
         var awaitsAttributes = !situation.KnowsState && !situation.LacksAttributes;
         if (lost.IsEmpty && !awaitsAttributes) return NodeSet.Empty;
         // Pin only an active group. A stopped one would start on its last node, and be stopped again for the better one
@@ -222,15 +250,18 @@ internal readonly struct DynamicScoreBuilder(
         if (situation.IsActive(group)) return null;
         if (situation.LockOn(group) is { Node: { } lockedNode }) return (lockedNode, Score.Infinity, ReasonKind.None);
 
-        // Between its stop and its start a group keeps the place that was chosen for it. A running group wins a
-        // tie on its node, so a stopped one gets one point more than its stickiness
+        // Between its stop and its start, a group keeps its stickiness on the node that was chosen for it.
+        // A running group also wins a tie there, so a stopped one gets one more point
         // (scenario a-restart-for-an-order-keeps-a-resource-on-a-tied-node).
         return group.CloneOptions is null && FindCurrentOrLastNode(group) is { } lastTarget
             ? (lastTarget, Score.Add(group.TotalStickiness, 1), default)
             : null;
     }
 
-    /// <summary>The target of a live migration that has left its source.</summary>
+    /// <summary>
+    /// Returns the target node of a live migration in which a resource of the group has left its source (the state
+    /// <c>Departed</c>) and has not arrived yet; null if there is no such migration.
+    /// </summary>
     private NodeId? FindMigrationTarget(ResourceGroup group)
     {
         if (group.CloneOptions is not null || !situation.Table.HasAny(ResourceState.Departed)) return null;
@@ -255,9 +286,8 @@ internal readonly struct DynamicScoreBuilder(
         var primaryNodes = NodeSet.Empty;
         foreach (var primary in model.PrimariesByGroup[group.Index]) primaryNodes |= situation.HomesOf(primary);
         primaryNodes &= situation.Members;
-        return situation.LastTargets[group.Index] is { } lastTarget
-            && (primaryNodes.IsEmpty || primaryNodes.Contains(lastTarget))
-            ? lastTarget
-            : null;
+        if (situation.LastTargets[group.Index] is not { } lastTarget) return null;
+        var isAwayFromPrimaries = !primaryNodes.IsEmpty && !primaryNodes.Contains(lastTarget);
+        return isAwayFromPrimaries ? null : lastTarget;
     }
 }

@@ -4,6 +4,11 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Resources;
 
 /// <summary>Builds the scheduler's nodes and instances in their current state from the planning input.</summary>
+/// <remarks>
+/// The input describes copies: a copy is the reported state of one resource on one node. The scheduler works with
+/// instances: a plain resource has one, and a clone has several numbered ones. This class creates the nodes and the
+/// instances, and then applies each copy to the instance that represents it.
+/// </remarks>
 internal sealed class InitialStateBuilder
 {
     private readonly PlanningInput _input;
@@ -15,7 +20,8 @@ internal sealed class InitialStateBuilder
         var model = input.Model;
         State = new ClusterState(configuration)
         {
-            HasQuirk = _ => false, // No quirk of Pacemaker applies.
+            // The scheduler can imitate oddities of Pacemaker, which Ocf's own planning does not want.
+            HasQuirk = _ => false,
             PromotionScoreOf = (instance, node) =>
                 input[instance.Definition.Index, model.GetNodeId(node)].PromotionScore,
         };
@@ -33,7 +39,7 @@ internal sealed class InitialStateBuilder
         AddCopies(firstInstances, isSecondPass: false);
         AddCopies(firstInstances, isSecondPass: true);
         // A half-done migration also counts as running on its target. Add the targets only now, because AddCopies
-        // matches instances by the nodes on which they run, and would take the target for the instance's own node.
+        // matches instances by the nodes on which they run, and would mistake the target for the instance's own node.
         foreach (var instance in State.Primitives)
             if (instance.PartialMigration is var (_, target))
                 instance.RunningOn = [target, .. instance.RunningOn];
@@ -43,6 +49,7 @@ internal sealed class InitialStateBuilder
 
     public Node GetNode(NodeId node) => _nodes[node.Index];
 
+    /// <summary>Applies the broken copies of clones in the second pass, and all other copies in the first.</summary>
     private void AddCopies(Instance[] firstInstances, bool isSecondPass)
     {
         foreach (var node in _input.Model.Cluster.AllNodes)
@@ -75,10 +82,13 @@ internal sealed class InitialStateBuilder
     {
         if (copy.State == CopyState.Unknown) return;
         if (instance.EnclosingClone is { Clone.IsUnique: false } clone)
-            instance =
-                _instanceBuilder.MatchAnonymousInstance(
-                    clone, instance.Definition.Id, node, copy.State != CopyState.Stopped)
-                    ?? instance;
+        {
+            // The instances of an anonymous clone are interchangeable, so choose the one that stands for this node.
+            var isActive = copy.State != CopyState.Stopped;
+            var match = _instanceBuilder.MatchAnonymousInstance(clone, instance.Definition.Id, node, isActive);
+            instance = match ?? instance;
+        }
+
         instance.IsKnownOn[node.Index] = true;
         if (copy.State == CopyState.Leftover) instance.LeftoverNodes = [.. instance.LeftoverNodes, node];
         if (copy.State is CopyState.Stopped or CopyState.Leftover) return;
@@ -86,6 +96,7 @@ internal sealed class InitialStateBuilder
         instance.MarkRunningOn(node, copy.IsPromoted ? Role.Promoted : instance.ActiveRole);
         instance.IsFailed |= copy.IsBroken || copy.State == CopyState.StopFailed;
         instance.RecoversByDemotion |= copy.State == CopyState.BrokenRole;
+        // A copy that has departed is the source of a half-done migration, and its peer is the target.
         if (copy.State == CopyState.Departed) instance.PartialMigration = (node, GetNode(copy.Peer));
         if (copy.State is CopyState.Blocked or CopyState.StopFailed)
         {

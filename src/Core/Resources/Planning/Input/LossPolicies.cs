@@ -43,16 +43,17 @@ internal static class LossPolicies
     }
 
     /// <summary>
-    /// Whether the group is active only through failed probes, which are failures without a fail count. A freeze should
-    /// keep only what was seen running; otherwise a failed probe would block its node for other resources until an
-    /// operator acts (scenario a-failed-probe-of-a-frozen-resource-blocks-no-other).
+    /// Whether the group of the ticket's resource counts as active only because its probes failed. A failed probe
+    /// leaves the state Failed (later Stopping) with a fail count of zero. Such a group is stopped and not frozen,
+    /// because it was never seen running. If it were frozen, it would block its node for other resources until an
+    /// operator acts (scenario <c>a-failed-probe-of-a-frozen-resource-blocks-no-other</c>).
     /// </summary>
     private static bool HasOnlyFailedProbes(TicketConstraint ticket, in Situation situation)
     {
         var cluster = situation.Configuration;
         var hasFailed = false;
         var groupIndex = cluster.FindGroupWith(ticket.Resource);
-        // A node that has detached is not in the table, and may really run the group.
+        // The status table has no entry for a node that has detached, and that node may really run the group.
         if (groupIndex < 0 || !situation.AbsentDetached.IsEmpty) return false;
         foreach (var member in cluster.Groups[groupIndex].Members)
         foreach (var node in situation.Members)

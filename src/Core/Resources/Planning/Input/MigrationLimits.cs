@@ -6,17 +6,18 @@ namespace Ocf.Resources;
 internal static class MigrationLimits
 {
     /// <summary>
-    /// Whether the group may migrate now. All migrating members must be healthy, because each needs those before it.
+    /// Whether the group may be live-migrated now. The members that migrate are those at the start of the group that
+    /// allow it. Each of them needs the member before it, so that member must be running or migrating.
     /// </summary>
     public static bool IsAllowed(ResourceGroup group, in Situation situation)
     {
         if (!situation.MayMigrate || !group.Members[0].AllowsMigration) return false;
         Invariant.That(group.CloneOptions is null || group.Members.Count == 1);
         var table = situation.Table;
-        // For each later member that migrates, the member before it must be running or migrating.
         for (var i = 1; i < group.Members.Count && group.Members[i].AllowsMigration; i++)
         {
             var previousMember = group.Members[i - 1].Index;
+            // Departing means that the member is being migrated away from the node, and Departed that it has been.
             var activeNodes = table.RunningOn(previousMember) | table.In(previousMember, ResourceState.Departing)
                 | table.In(previousMember, ResourceState.Departed);
             if (activeNodes.IsEmpty) return false;
@@ -26,8 +27,8 @@ internal static class MigrationLimits
     }
 
     /// <summary>
-    /// Returns the nodes that a group must not move to while a migration has spread its members over two nodes: all
-    /// other members of the view. Empty if the group is not spread.
+    /// Returns the nodes to which a half-migrated group must not move. If one resource of the group is still on n1 and
+    /// another is already on n2, these are all nodes of the view except n1 and n2. Empty if the group is on one node.
     /// </summary>
     public static NodeSet FindForbiddenNodes(ResourceGroup group, in Situation situation)
     {
@@ -39,6 +40,7 @@ internal static class MigrationLimits
         foreach (var member in group.Members)
             used |= table.In(member.Index, ResourceState.Started) | table.In(member.Index, ResourceState.Departing)
                 | table.In(member.Index, ResourceState.Departed);
-        return (used & situation.Members).Count > 1 ? situation.Members - used : NodeSet.Empty;
+        var isSpread = (used & situation.Members).Count > 1;
+        return isSpread ? situation.Members - used : NodeSet.Empty;
     }
 }

@@ -4,8 +4,9 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Resources;
 
 /// <summary>
-/// The result of <see cref="FencingNeed"/>: the nodes to fence, the nodes outside the view that may still run
-/// resources, and those of the latter that have detached and are left alone.
+/// The result of <see cref="FencingNeed"/>. <c>Fence</c> has the nodes to fence. <c>NotKnownOff</c> has the nodes
+/// outside the view that may still run resources. <c>Spared</c> has those among them that have detached, and so are
+/// not fenced.
 /// </summary>
 internal readonly record struct LostNodes(NodeSet Fence, NodeSet NotKnownOff, NodeSet Spared);
 
@@ -31,16 +32,18 @@ internal readonly record struct NodeInput(
 internal readonly record struct GroupInput(ReasonKind StopReason, int EnabledMembers, bool IsManaged, bool MayMigrate);
 
 /// <summary>
-/// Everything that a schedule depends on besides the configuration (paper 4.4.5). Placement reads the situation only
-/// through this class, so equal inputs give equal schedules. A new fact needs only a rule in
-/// <see cref="DynamicScores"/>, in <see cref="Copy"/>, or here. Change detection, the explanations and the exported CIB
-/// (Pacemaker's configuration format) then pick it up by themselves.
+/// Everything that a schedule depends on besides the configuration (paper 4.4.5): the state of each node, each group,
+/// and each resource on each node. Placement reads the cluster's <see cref="Situation"/> only through this class, so
+/// equal inputs give equal schedules, and a schedule can be reused until the input changes.
 /// </summary>
 /// <remarks>
-/// This folder translates a running cluster into the scheduler's input. <c>SchedulerModel</c> has what depends on the
-/// configuration alone, and <c>PlanningInput</c> has the rest, with a <see cref="Copy"/> for a resource on a node.
-/// <c>DynamicScoreBuilder</c> computes the dynamic location scores, and <c>InitialStateBuilder</c> builds the working
-/// model.
+/// A <see cref="Copy"/> is the state of one resource on one node, whether or not it is a database. A dynamic score is
+/// a location score that follows from the cluster's state and not from its configuration. What depends on the
+/// configuration alone is in the <see cref="SchedulerModel"/>.
+/// <para>
+/// To make placement depend on a new fact, add a rule to <see cref="DynamicScores"/>, to <see cref="Copy"/>, or here.
+/// Change detection, the explanations and the exported CIB (Pacemaker's configuration format) then pick it up.
+/// </para>
 /// </remarks>
 internal sealed class PlanningInput
 {
@@ -53,7 +56,7 @@ internal sealed class PlanningInput
 
     public PlanningInput(SchedulerModel model, in Situation situation, LostNodes losses)
     {
-        // The copies and bans of a member that has not reported would be overlooked.
+        // Every member must have reported its resources, or placement would overlook them.
         Invariant.That(situation.Quorate && situation.Reported == situation.Members);
         var cluster = situation.Configuration;
         var standbyByFailure = situation.StandbyByFailure;
@@ -63,6 +66,7 @@ internal sealed class PlanningInput
         _clusterState = (situation.Date, situation.IsStale, situation.Tickets);
         _ticketConstraints = LossPolicies.GetEffectiveConstraints(model.Input.TicketConstraints, situation);
         _copies = new Copy[cluster.Resources.Count * Nodes.Length];
+
         // A detached node whose resources are known counts as one under maintenance, so that what depends on its
         // resources keeps running.
         var detached = losses.Spared & situation.Detached.NodesWithKnownResources;
@@ -76,11 +80,13 @@ internal sealed class PlanningInput
             else Nodes[node.Index] =
                 new(ReasonKind.Absent, IsPresent: false, IsUnderMaintenance: false, Attributes: null);
         }
+
         for (var i = 0; i < cluster.Resources.Count; i++)
             foreach (var node in situation.Members | detached)
                 _copies[i * Nodes.Length + node.Index] = detached.Contains(node)
                     ? Copy.FromDetachedNode(situation.Detached, cluster.Resources[i], node)
                     : Copy.FromMemberStatus(situation, cluster.Resources[i], node, losses.Fence.Contains(node));
+
         // An orphan is a resource that still runs but is no longer configured. The resources that use it must end
         // before it stops, so they are marked for a restart.
         foreach (var user in OrphanRules.GetRolesToStopFirst(situation, losses.Fence))
@@ -165,6 +171,7 @@ internal sealed class PlanningInput
         List<(string, string)> attributes = [.. Nodes[node.Index].Attributes ?? []];
         foreach (var resource in withScores ? Model.Cluster.Resources : [])
             if (this[resource.Index, node].PromotionScore is { } score)
+                // Pacemaker keeps a promotion score in the node attribute master-ID.
                 attributes.Add(($"master-{resource.Id}", SchedulerModel.FormatNumber(score)));
         return SchedulerModel.CreateAttributeBlock(attributes);
     }

@@ -5,15 +5,19 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Delays the start of a lost resource until the resources ordered after it have stopped (paper 4.4.5). The scheduler
-/// normally derives that order from the resource's stop, but there is no stop on a lost node. An earlier start would
-/// also hide from the next plan that the dependents need a restart
-/// (scenario dependents-stop-before-a-lost-resource-starts-again).
+/// Delays the start of a resource that was lost with its node, until the resources that depend on it have stopped
+/// (paper 4.4.5).
 /// </summary>
-/// <remarks>Only stops that are under way or about to be ordered delay a start, so this cannot deadlock.</remarks>
+/// <remarks>
+/// Suppose that <c>web</c> is ordered after <c>db</c>. A normal restart stops web, stops db, starts db and starts web.
+/// If db's node is lost, db has no stop, so nothing makes its start wait for the stop of web. And once db runs again,
+/// the next plan cannot see that web still needs a restart
+/// (scenario <c>dependents-stop-before-a-lost-resource-starts-again</c>).
+/// <para>Only stops that are under way or about to be sent delay a start, so this cannot deadlock.</para>
+/// </remarks>
 internal sealed class RestartOrder
 {
-    // By group: the starts and promotions that it needs.
+    // By group index: the starts and promotions of other groups that must happen before the group starts.
     private readonly ILookup<int, (int Group, AgentAction Action)> _prerequisites;
 
     public RestartOrder(ClusterConfiguration configuration)
@@ -30,24 +34,33 @@ internal sealed class RestartOrder
     /// <summary>Whether a stop of the group may delay a start.</summary>
     public bool HasPrerequisites(ResourceGroup group) => _prerequisites.Contains(group.Index);
 
-    /// <summary>Removes the starts and promotions that must wait from the actions that could be ordered now.</summary>
+    /// <summary>
+    /// Removes the starts and promotions that must wait from <paramref name="actions"/>, which are the actions that the
+    /// coordinator could send now.
+    /// </summary>
     public void RemoveDelayedStarts(List<PlannedAction> actions, SchedulerModel model, in Situation situation)
     {
-        if (_prerequisites.Count == 0
-            || !actions.Exists(each => each.Action is AgentAction.Start or AgentAction.Promote))
-            return;
+        if (_prerequisites.Count == 0) return;
+        if (!actions.Exists(each => each.Action is AgentAction.Start or AgentAction.Promote)) return;
         var delayed = new SortedSet<(int Group, AgentAction Action)>();
         var pendingGroups = new Queue<int>();
-        // Collect in "delayed" the starts and promotions that a stopping group needs, directly or through other groups.
-        // The search begins with the groups whose stop or demotion is due now, or is under way.
+
+        // Begin with the groups whose stop or demotion is due now.
         foreach (var action in actions)
             if (IsStopOrDemote(action.Action))
                 pendingGroups.Enqueue(model.GroupOf(action.Resource).Index);
-        for (var i = 0; i < model.ComponentByResource.Length; i++)
-            if (_prerequisites.Contains(model.GroupOf(i).Index))
-                foreach (var node in situation.Members)
-                    if (IsStopOrDemote(situation.UnderWay(i, node)))
-                        pendingGroups.Enqueue(model.GroupOf(i).Index);
+
+        // Add the groups whose stop or demotion is already under way.
+        for (var resource = 0; resource < model.ComponentByResource.Length; resource++)
+        {
+            var groupIndex = model.GroupOf(resource).Index;
+            if (!_prerequisites.Contains(groupIndex)) continue;
+            foreach (var node in situation.Members)
+                if (IsStopOrDemote(situation.UnderWay(resource, node)))
+                    pendingGroups.Enqueue(groupIndex);
+        }
+
+        // Collect the starts and promotions that these groups need, directly or through other groups.
         while (pendingGroups.TryDequeue(out var group))
             foreach (var prerequisite in _prerequisites[group])
                 if (delayed.Add(prerequisite))

@@ -22,7 +22,7 @@ internal sealed class SchedulerModel
 
     private static readonly ConditionalWeakTable<ClusterConfiguration, SchedulerModel> Cache = [];
 
-    // The stricter policy for a disputed state, under which nothing starts.
+    // The stricter policy that applies while the replicated state is disputed. Under it nothing starts.
     private readonly StaleStatePolicy _disputedPolicy;
 
     // By the scheduler's node index, which sorts the nodes by name: the node's id.
@@ -85,8 +85,8 @@ internal sealed class SchedulerModel
     public IReadOnlyList<ResourceGroup[]> GroupsByComponent { get; }
 
     /// <summary>
-    /// By group: the groups whose node or promoted role it follows by a colocation, and the head of that chain of
-    /// colocations, which stops last.
+    /// By group: its direct primaries (the groups that it is colocated with), and the head of that chain of
+    /// colocations, which stops last. If A is colocated with B, and B with C, then the entry for A has B and C.
     /// </summary>
     public ILookup<int, ResourceGroup> PrimariesByGroup { get; }
 
@@ -134,15 +134,17 @@ internal sealed class SchedulerModel
 
     /// <summary>
     /// Converts a score on a node into a location constraint. In an opt-in cluster (one that is not symmetric), a
-    /// resource may run only on nodes to which a constraint admits it. Only two kinds of score do that; see below.
+    /// resource may run only on nodes to which a constraint admits it.
     /// </summary>
     public LocationConstraint ToLocationConstraint(in DynamicScore dynamicScore, NodeId node)
     {
-        string[] resources = dynamicScore.Member < 0
+        var isForWholeGroup = dynamicScore.Member < 0;
+        string[] resources = isForWholeGroup
             ? _constraintNames[dynamicScore.Group]
             : [Cluster.Resources[dynamicScore.Member].Id];
-        // NegativeScore marks a score from the configuration, whatever its sign. StaleState marks a score that stands
-        // in for the rules while the attributes that they read may be outdated.
+        // In an opt-in cluster, only two kinds of score admit a resource. NegativeScore marks a score from the
+        // configuration, whatever its sign. StaleState marks a score that stands in for the rules while the attributes
+        // that they read may be outdated.
         var admitsResource = Cluster.Properties.SymmetricCluster
             || dynamicScore.Reason.Kind is ReasonKind.NegativeScore or ReasonKind.StaleState;
         var discovery = admitsResource ? LocationConstraint.Always : LocationConstraint.ScoreOnly;
@@ -175,6 +177,7 @@ internal sealed class SchedulerModel
         foreach (var node in configuration.AllNodes)
         {
             // A group is banned from the nodes outside its quorum zone. Elsewhere it has its configured score.
+            // The reason NegativeScore marks any score from the configuration, whatever its sign.
             var (score, reason) = QuorumScopeRules.GetNodesOutsideScope(group, configuration).Contains(node)
                 ? (Score.MinusInfinity, new Reason(ReasonKind.Zone, group.QuorumScope))
                 : (group.Scores[node.Index], new Reason(ReasonKind.NegativeScore));
@@ -228,9 +231,10 @@ internal sealed class SchedulerModel
     };
 
     /// <summary>
-    /// Translates an order for the scheduler. A plain order only gets the scheduler's names. An order with two sets
-    /// says that any one of several alternatives is enough for the follower. If it is symmetrical, it also yields one
-    /// optional reverse order for each alternative: if both are stopped, the follower is stopped first.
+    /// Translates an order for the scheduler. A plain order only gets the scheduler's names. An order with two sets,
+    /// such as "A or B then C", says that any one of the alternatives A and B is enough for the follower C. If such an
+    /// order is symmetrical, it also yields an optional reverse order for each alternative: "stop C then stop A", and
+    /// "stop C then stop B".
     /// </summary>
     private static IEnumerable<OrderConstraint> TranslateOrder(
         ClusterConfiguration configuration, OrderConstraint order)
@@ -375,6 +379,7 @@ internal sealed class SchedulerModel
         }
     }
 
+    /// <summary>Computes <see cref="RoleRivals"/>. Each conflict is entered in both directions.</summary>
     private static ILookup<int, StopStep> FindRoleRivals(ClusterConfiguration configuration)
     {
         var pairs =

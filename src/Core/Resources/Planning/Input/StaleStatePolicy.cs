@@ -67,7 +67,9 @@ internal sealed class StaleStatePolicy
         return enabled > 0 && situation.Table.RunningOn(group.Members[enabled - 1].Index).IsEmpty;
     }
 
-    /// <summary>The promotion score with which an instance keeps its role.</summary>
+    /// <summary>
+    /// Returns the promotion score to use in place of a stale one, so that the instance keeps its current role.
+    /// </summary>
     public static int GetRoleKeepingScore(ResourceState state) =>
         state is ResourceState.Promoted or ResourceState.Promoting ? Score.Infinity : Score.MinusInfinity;
 
@@ -75,8 +77,8 @@ internal sealed class StaleStatePolicy
     public bool NeedsCurrentState(ResourceGroup group) => _needsCurrentState[group.Index];
 
     /// <summary>
-    /// Drops the constraints that read attributes. <see cref="DynamicScoreBuilder"/> pins the resources that they would
-    /// place.
+    /// Drops the constraints that read replicated attributes. <see cref="DynamicScoreBuilder"/> instead keeps the
+    /// affected resources where they are.
     /// </summary>
     public static SchedulerInput WithoutAttributeConstraints(SchedulerInput input) => input with
     {

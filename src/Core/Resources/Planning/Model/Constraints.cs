@@ -23,11 +23,15 @@ public sealed record LocationConstraint(
     /// <summary>Only the nodes of such constraints probe the resources, and may run them.</summary>
     public const string Exclusive = "exclusive";
 
-    /// <summary>Only in Ocf: the score counts, but admits the resources to no node of an opt-in cluster.</summary>
+    /// <summary>
+    /// Only in Ocf. In an opt-in cluster, a resource runs only on nodes that a constraint allows. A constraint with
+    /// this value adds its score to a node, but does not allow the node.
+    /// </summary>
     public const string ScoreOnly = "score-only";
 
     /// <summary>
-    /// The reason recorded for a negative score. It is set explicitly on constraints that no operator has written.
+    /// The reason that is recorded if the score is negative. A constraint that Ocf generates sets the reason
+    /// explicitly. Otherwise the reason is derived from the kind of constraint.
     /// </summary>
     internal Reason Reason
     {
@@ -82,8 +86,8 @@ public sealed record OrderConstraint(
     public IReadOnlyList<string> Firsts => Sets is [var set, ..] ? set.Resources : [First];
 
     /// <summary>
-    /// Creates an order in which an action follows as soon as any one of several resources has completed its action, as
-    /// a cluster file expresses it.
+    /// Creates a mandatory order in which <paramref name="then"/> may act as soon as any one of
+    /// <paramref name="firsts"/> has completed its action. Its id reads like "a or b then promote c".
     /// </summary>
     public static OrderConstraint AfterAny(
         IReadOnlyList<string> firsts, string firstAction, string then, string thenAction, bool symmetrical)
@@ -91,6 +95,7 @@ public sealed record OrderConstraint(
         var alternatives = string.Join(" or ", firsts.Select(id => Word(firstAction) + id));
         var constraintId = $"{alternatives} then {Word(thenAction)}{then}";
         IReadOnlyList<ResourceSet> sets = [];
+        // Several first resources need resource sets: a set of which one member is enough, and a set with 'then' alone.
         if (firsts.Count != 1)
             sets =
             [
@@ -118,10 +123,10 @@ public sealed record OrderConstraint(
 }
 
 /// <summary>
-/// Places the dependent with <paramref name="Primary"/>, or away from it if the score is negative. The primary is
-/// placed first. Nodes with the same value of <paramref name="NodeAttribute"/> count as one place.
-/// <paramref name="Influence"/> says whether the dependent's preferences affect the primary; null means the dependent's
-/// <c>critical</c> option.
+/// Places <paramref name="Dependent"/> with <paramref name="Primary"/>, or away from it if the score is negative. The
+/// primary is placed first. Nodes with the same value of <paramref name="NodeAttribute"/> count as one location.
+/// <paramref name="Influence"/> says whether the dependent's node preferences affect where the primary runs. If it is
+/// null, the dependent's <c>critical</c> option decides that.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ColocationConstraint(

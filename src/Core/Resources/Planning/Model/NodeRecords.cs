@@ -1,5 +1,6 @@
 namespace Ocf.Resources.Scheduling;
 
+/// <summary>How a node takes part in the cluster.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum NodeKind
 {

@@ -6,9 +6,14 @@ namespace Ocf.Resources.Scheduling;
 /// what Pacemaker would do. The manual's list of differences is generated from the one-line summaries.
 /// </summary>
 /// <remarks>
-/// A CIB is Pacemaker's XML configuration. An instance is one copy of a clone. A follower is a resource that is
-/// colocated with another one, and a rival is one that must avoid it. A resource is frozen if it has lost its ticket
-/// and is left as it is, and stuck if it cannot be stopped.
+/// The summaries must fit on one line, so they rely on these terms:
+/// <list type="bullet">
+/// <item>A CIB is Pacemaker's XML configuration.</item>
+/// <item>A primitive is a single resource. An instance is one copy of a clone.</item>
+/// <item>A follower is a resource that is colocated with another one. A rival is one that must avoid another one.</item>
+/// <item>A resource is frozen if it has lost its ticket and is left as it is.</item>
+/// <item>A resource is stuck if it cannot be stopped. To hold another resource means to keep it from stopping.</item>
+/// </list>
 /// </remarks>
 internal enum Quirk
 {
@@ -42,21 +47,26 @@ internal enum Quirk
     /// <summary>A colocation of the promoted role outweighs the clone's own preference for a node.</summary>
     ColocationRanksPromotion,
 
+    // "Primaries" are the promoted instances of a clone, and "replicas" the unpromoted ones. Ocf does not use a
+    // colocation of the promoted role to decide where an instance runs.
     /// <summary>Placement obeys finite negative colocations of primaries, and no positive ones of replicas.</summary>
     RoleColocationsPlace,
 
     /// <summary>Each instance of a clone counts the preferences of the resources that avoid the clone.</summary>
     InstancesYieldToRivals,
 
+    // Pacemaker applies an optional colocation with a clone once for each instance, even for a stopped instance.
     /// <summary>An optional colocation with a clone counts per instance; a stopped one lowers all scores.</summary>
     EachInstanceCounts,
 
     /// <summary>A mandatory colocation with a clone ignores <c>node-attribute</c>, except with its primary.</summary>
     CloneIgnoresAttribute,
 
+    // Ocf drops an optional colocation only if it would remove the last possible node.
     /// <summary>An optional colocation that leaves no node is dropped, even if none was left before it.</summary>
     HopelessWishesDropped,
 
+    // Here the "primary" is the resource that another resource is colocated with, and not a promoted instance.
     /// <summary><c>influence=false</c> has no effect while the primary resource is stopped.</summary>
     StoppedIsInfluenced,
 
@@ -69,9 +79,12 @@ internal enum Quirk
     /// <summary>Capacity is sought for a whole chain of colocations. If no node has it, scores decide.</summary>
     CompanionsAreTransitive,
 
+    // Pacemaker's order of placing resources also takes the anti-colocations of each resource into account.
     /// <summary>With a <c>placement-strategy</c>, what a resource avoids also counts for when it is placed.</summary>
     RivalsRank,
 
+    // In Pacemaker, a frozen primitive counts as present for the resources that are colocated with it. A frozen
+    // instance of a clone does not, and neither does it satisfy an order constraint that waits for its promotion.
     /// <summary>A frozen primitive satisfies colocations; an instance none, nor an order after its promotion.</summary>
     FrozenIsNoCompany,
 
@@ -87,6 +100,8 @@ internal enum Quirk
     /// <summary>With <c>stop a then stop b</c>, a restart of <c>b</c> leaves <c>a</c> running.</summary>
     StopOrdersRestartNothing,
 
+    // Suppose that a resource is ordered after a clone, and cannot be stopped. If it is a primitive, no instance of the
+    // clone may stop. If it is itself an instance of a clone, it keeps none from stopping.
     /// <summary>A stuck primitive holds each instance of a clone before it, and a stuck instance holds none.</summary>
     StuckUsersIgnoreNodes,
 
@@ -105,6 +120,7 @@ internal enum Quirk
     /// <summary>A cloned group stops while a joining node cannot be probed for it.</summary>
     JoiningNodeStopsGroups,
 
+    // A demotion without its own on-fail policy uses the policy of the promoted role's monitor.
     /// <summary>A demotion without <c>on-fail</c> has that of the monitor of the promoted role.</summary>
     DemotionInheritsOnFail,
 

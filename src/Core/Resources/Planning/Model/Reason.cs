@@ -1,8 +1,9 @@
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// Why the planner has ruled a node out, or has planned a step. If there are several bans, the one declared first is
-/// reported. <see cref="ScheduleExplainer"/> has the text that operators see for each kind.
+/// Why the planner has ruled a node out for a resource (a "ban"), or has planned a step such as a stop. If a node has
+/// several bans, the one declared first here is reported. The "subject" is <see cref="Reason.Subject"/>.
+/// <see cref="ScheduleExplainer"/> has the text that operators see for each kind.
 /// </summary>
 internal enum ReasonKind : byte
 {
@@ -18,8 +19,12 @@ internal enum ReasonKind : byte
     // The configuration never allows the resource there.
     NegativeScore,
     Zone,
+
+    /// <summary>The <c>resource-discovery</c> option rules the node out.</summary>
     Discovery,
     Location,
+
+    /// <summary><c>symmetric-cluster</c> is false, and no location constraint allows the node.</summary>
     NotAdmitted,
 
     // The current situation does not allow the resource there.
@@ -32,10 +37,16 @@ internal enum ReasonKind : byte
     Ticket,
     Failures,
     RepeatedFailures,
+
+    /// <summary>The resource's parameters are invalid.</summary>
     Invalid,
     Health,
     Rule,
+
+    /// <summary>The node still waits for the replicated state.</summary>
     StaleState,
+
+    /// <summary>The node is about to be fenced.</summary>
     ToFence,
     Maintenance,
 
@@ -60,13 +71,21 @@ internal enum ReasonKind : byte
     // Reasons for steps only.
     Failed,
     Restart,
+
+    /// <summary>The resource's definition has changed.</summary>
     Redefined,
     Disabled,
 
     /// <summary>The resource has failed, and its <c>on-fail</c> is <c>stop</c>.</summary>
     KeptDown,
+
+    /// <summary>The resource runs on several nodes.</summary>
     RunsTwice,
+
+    /// <summary>The resource runs on another node now.</summary>
     Leftover,
+
+    /// <summary>An operator has moved the resource.</summary>
     Move,
 
     /// <summary>The node is degraded, has a full disk, or was fenced repeatedly.</summary>
@@ -77,6 +96,8 @@ internal enum ReasonKind : byte
     Surplus,
     NotPromotable,
     Dependency,
+
+    /// <summary>The resource is ordered after a resource that has been deleted.</summary>
     LostPrerequisite,
 }
 
@@ -91,6 +112,6 @@ internal readonly record struct Reason(ReasonKind Kind, string? Subject = null)
     /// <summary>Whether the ban comes from the configuration alone, so that it holds in every situation.</summary>
     public bool IsConfigured => Kind is >= ReasonKind.NegativeScore and <= ReasonKind.NotAdmitted;
 
-    /// <summary>Returns whichever of the two reasons takes precedence.</summary>
+    /// <summary>Returns the reason whose kind is declared first, ignoring <see cref="ReasonKind.None"/>.</summary>
     public Reason OrHigherPrecedence(Reason other) => !Exists || (other.Exists && other.Kind < Kind) ? other : this;
 }

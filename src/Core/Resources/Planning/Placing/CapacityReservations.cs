@@ -23,10 +23,12 @@ internal sealed class CapacityReservations
     }
 
     /// <summary>
-    /// Updates the instance's reservation. Call it after the instance is placed or reopened, or its scores change.
+    /// Updates the instance's reservation. Call it after the instance is placed, its placement is undone, or its scores
+    /// change.
     /// </summary>
     public void Update(Instance instance)
     {
+        // Only an instance that runs on exactly one node has a reservation, and only while it may stay there.
         if (instance.RunningOn is not [var currentNode]) return;
         var shouldReserve = instance.Phase != PlacingPhase.Placed && instance.Scores[currentNode.Index] >= 0;
         if (shouldReserve == _isReserved[instance.Index]) return;
@@ -37,9 +39,9 @@ internal sealed class CapacityReservations
         {
             var index = reservedAmounts.FindIndex(sum => sum.Priority == priority && sum.Name == name);
             Invariant.That(shouldReserve || index >= 0);
+            var change = shouldReserve ? amount : -amount;
             if (index < 0) reservedAmounts.Add((priority, name, amount));
-            else reservedAmounts[index] =
-                (priority, name, reservedAmounts[index].Amount + (shouldReserve ? amount : -amount));
+            else reservedAmounts[index] = (priority, name, reservedAmounts[index].Amount + change);
         }
     }
 

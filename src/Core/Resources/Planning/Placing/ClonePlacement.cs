@@ -8,11 +8,17 @@ namespace Ocf.Resources.Scheduling;
 /// places the others, and finally promotes by promotion score.
 /// </summary>
 /// <remarks>
-/// The clone's primaries are the resources with which it is colocated, and its dependents are those colocated with it.
-/// An instance is a single resource (a primitive) or a group of them. Its target is the node that placement gives it,
-/// and its phase is <c>Open</c> until its placement begins. The instances of an anonymous clone are interchangeable,
-/// whereas those of a unique clone are not. A quirk is a way in which Pacemaker plans differently. All quirks are off
-/// in an Ocf cluster, and on when a Pacemaker configuration is planned for comparison.
+/// Terms:
+/// <list type="bullet">
+/// <item>The clone's "primaries" are the resources that it follows by a colocation, not its promoted instances. Its
+/// "dependents", or "followers", are the resources that follow the clone.</item>
+/// <item>An instance is a single resource (a primitive) or a group of them. Its <c>Target</c> is the node that
+/// placement gives it, and its phase is <c>Open</c> until its placement begins.</item>
+/// <item>The instances of an anonymous clone are interchangeable, whereas those of a unique clone are not.</item>
+/// <item>A bundle is a set of containers. Its instances (replicas) are generated, which <c>IsImplied</c> marks.</item>
+/// <item>A quirk is a way in which Pacemaker plans differently. All quirks are off in an Ocf cluster, and on when a
+/// Pacemaker configuration is planned for comparison.</item>
+/// </list>
 /// </remarks>
 internal sealed class ClonePlacement(
     ClusterState state, Placement placement, ColocationScores colocations, Instance clone)
@@ -60,8 +66,11 @@ internal sealed class ClonePlacement(
     /// <summary>Adds the preferences of the dependents, and the agents' promotion scores, to the scores.</summary>
     private void ComputeScores()
     {
-        clone.HasInstancePerNode = _settings.Max >= state.Nodes.Count(
-            node => node.IsAvailable && clone.Scores[node.Index] >= 0);
+        var allowedNodeCount = state.Nodes.Count(node => node.IsAvailable && clone.Scores[node.Index] >= 0);
+        clone.HasInstancePerNode = _settings.Max >= allowedNodeCount;
+
+        // Save the scores for the promoted role before the dependents' preferences are merged in, so that the
+        // dependents do not move that role. In Pacemaker they do.
         if (_settings.IsPromotable && !state.HasQuirk(Quirk.FollowersMovePrimary))
             _promotionScores = colocations.GetPromotionScores(clone);
         clone.UpdateBanReasons(default); // Drops the reasons recorded for nodes whose score is not negative.
@@ -90,6 +99,8 @@ internal sealed class ClonePlacement(
             var hasPlaced = areInterchangeable ? TryPlaceSpare(instances, nodeLimit) : TryPlaceNextByNumber(instances);
             if (!hasPlaced) break;
         }
+
+        // Place the instances that are still open.
         foreach (var instance in instances) Place(instance, nodeLimit);
         if (state.HasQuirk(Quirk.MovingGroupOverlooked)) EnforceNodeLimit(instances, nodeLimit);
         if (areInterchangeable) SwapTargetsToAvoidMoves(instances);
@@ -104,9 +115,9 @@ internal sealed class ClonePlacement(
     }
 
     /// <summary>
-    /// Places a spare instance: one without a node to stay on, or else the one with the worst node. If a well-placed
-    /// instance moved to a better node instead, each plan during that move could vacate a different node
-    /// (scenario a-clone-moves-one-instance-to-a-better-node).
+    /// Places the one instance that is cheapest to move: an instance without a node to stay on, or else the one with
+    /// the worst node. Otherwise a well-placed instance might move to a better node, and each new plan during that move
+    /// could vacate a different node (scenario <c>a-clone-moves-one-instance-to-a-better-node</c>).
     /// </summary>
     /// <returns>False if no instance that could stay is left to place.</returns>
     private bool TryPlaceSpare(List<Instance> instances, int nodeLimit)
@@ -123,13 +134,13 @@ internal sealed class ClonePlacement(
 
     /// <summary>
     /// Places the next unique instance that cannot stay, in the order of their numbers. Returns false if none is left.
-    /// An order based on what runs would change with each start
-    /// (scenario two-instances-that-want-one-node-come-to-rest).
+    /// The numbers are used because an order based on what runs would change with each start
+    /// (scenario <c>two-instances-that-want-one-node-come-to-rest</c>).
     /// </summary>
     private bool TryPlaceNextByNumber(List<Instance> instances)
     {
         var placedCountBefore = _placedCount;
-        // An instance that stays may have filled the better node of another.
+        // Keep instances first. Each one that stays fills a node, so another may no longer have a better node to go to.
         KeepRunningInstances(instances, _settings.NodeMax);
         if (_placedCount > placedCountBefore) return true;
         // Unmanaged instances come first (false sorts before true), because they cannot move.
@@ -172,9 +183,10 @@ internal sealed class ClonePlacement(
     }
 
     /// <summary>
-    /// Enforces the limit of instances per node. Pacemaker overlooks a cloned group that moves, and an instance that
-    /// could not stop, and starts one more instance on their node. Ocf does not start that instance. As in Pacemaker,
-    /// it gets no other node and still adds to the load.
+    /// Removes the target of each instance that exceeds the limit of its node. Such an excess arises only when
+    /// Pacemaker is imitated: it does not count a cloned group that moves, or an instance that could not stop, and so
+    /// assigns one more instance to their node. Ocf does not start the extra instance. As in Pacemaker, the extra
+    /// instance gets no other node, and still adds to the node's load.
     /// </summary>
     private void EnforceNodeLimit(List<Instance> instances, int nodeLimit)
     {
@@ -233,8 +245,9 @@ internal sealed class ClonePlacement(
     }
 
     /// <summary>
-    /// Places an instance, and undoes that if a colocation pulls it off its node. It then waits until the others are
-    /// placed; otherwise it would take the node of another instance, and both would restart.
+    /// Tries to place an instance on its current node. If a colocation pulls it to another node, the placement is
+    /// undone, and the instance is placed after the others. Otherwise it would take the node of another instance, and
+    /// both would restart.
     /// </summary>
     private void TryToKeep(Instance instance, Node node, int nodeLimit)
     {
@@ -265,7 +278,7 @@ internal sealed class ClonePlacement(
     private void Place(Instance instance, int nodeLimit)
     {
         if (instance.Phase != PlacingPhase.Open) return;
-        // A part that cannot be moved holds the whole instance, and keeps other instances from its node.
+        // An active, unmanaged primitive cannot be moved. It pins its whole instance to that node.
         var pinnedNode =
             Array.Find(instance.Primitives, each => each.IsActive && !Placement.IsManaged(each))?.RunningOn[0];
         foreach (var node in state.Nodes)
@@ -322,11 +335,13 @@ internal sealed class ClonePlacement(
     }
 
     /// <summary>
-    /// Returns the promotion score that the agent has reported on a node; null if none counts for this instance. The
-    /// instances of an anonymous clone share one score per node, so the score may belong to another instance. That is
-    /// assumed if this instance has been probed somewhere but does not run on the node, and either another instance
-    /// runs there or the clone was never probed there.
+    /// Returns the promotion score that the agent has reported on a node; null if none counts for this instance.
     /// </summary>
+    /// <remarks>
+    /// The instances of an anonymous clone share one score per node, so the score may belong to another instance. It is
+    /// ignored for an instance that has been probed somewhere and does not run on the node, if another instance runs
+    /// there or the clone was never probed there.
+    /// </remarks>
     private int? GetAgentScore(Instance instance, Node node)
     {
         Invariant.That(_settings.IsPromotable);
@@ -347,7 +362,8 @@ internal sealed class ClonePlacement(
         foreach (var instance in clone.Children) instance.PromotionScore = ComputePromotionScore(instance);
         var promotedCount = 0;
         var promotedByNode = new int[state.Nodes.Count];
-        // Ties go to the higher current role. After that, a degraded node or an unclean container comes last.
+        // Ties go to the higher current role. After that, a degraded node or an unclean container comes last. In
+        // Pacemaker, so does an instance that is banned from the node on which it runs.
         var candidates = clone.PlacingOrder
             .OrderByDescending(instance => instance.PromotionScore)
             .ThenByDescending(GetRetainedRole)
@@ -374,7 +390,10 @@ internal sealed class ClonePlacement(
     private static bool IsBannedFromCurrentNode(Instance instance) =>
         instance.Primitives[0] is { RunningOn: [var current] } first && first.Scores[current.Index] < 0;
 
-    /// <summary>The role of an instance that stays. Pacemaker also counts that of an instance that moves.</summary>
+    /// <summary>
+    /// Returns the instance's current role if it stays on its node, and <c>Stopped</c> if it moves. In Pacemaker, an
+    /// instance that moves keeps its role too.
+    /// </summary>
     private Role GetRetainedRole(Instance instance)
     {
         if (state.HasQuirk(Quirk.RoleMovesWithInstance)) return instance.Primitives.Max(each => each.Role);
@@ -407,16 +426,16 @@ internal sealed class ClonePlacement(
             return Score.Infinity;
         if (score < 0) return score;
         // In Pacemaker, a colocation of the promoted role also outweighs the clone's own preference for a node.
-        var ranksByColocation = state.HasQuirk(Quirk.ColocationRanksPromotion);
-        if (ranksByColocation && colocations.IsPromotionBoundTo(first, node)) score = Score.Infinity;
-        if (ranksByColocation)
+        if (state.HasQuirk(Quirk.ColocationRanksPromotion))
         {
-            // The clone's preference for the node never outweighs a colocation that wants the promotion elsewhere.
+            if (colocations.IsPromotionBoundTo(first, node)) score = Score.Infinity;
+
+            // If a colocation wants the promotion elsewhere, return before the clone's preference is added.
             var withoutPreference = colocations.AdjustPromotionScore(first, node, score);
             if (withoutPreference < 0) return withoutPreference;
         }
 
-        return colocations.AdjustPromotionScore(
-            first, node, Score.Add(score, (_promotionScores ?? clone.Scores)[node.Index]));
+        var clonePreference = (_promotionScores ?? clone.Scores)[node.Index];
+        return colocations.AdjustPromotionScore(first, node, Score.Add(score, clonePreference));
     }
 }

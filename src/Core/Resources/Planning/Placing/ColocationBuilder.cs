@@ -7,9 +7,10 @@ namespace Ocf.Resources.Scheduling;
 /// each to its two instances.
 /// </summary>
 /// <remarks>
-/// In a colocation, the dependent is placed relative to the primary. Nodes with the same value of its attribute count
-/// as one place. If a colocation has <c>Influences</c> set, the dependent's preferences also affect where the primary
-/// is placed. The role <c>Unknown</c> stands for any role.
+/// In a colocation, one resource (the dependent) is placed relative to another (the primary). Each colocation names a
+/// node attribute, and two resources count as together if their nodes have the same value of that attribute. If a
+/// colocation has <c>Influences</c> set, the dependent's preferences also affect where the primary is placed. The role
+/// <c>Unknown</c> stands for any role.
 /// </remarks>
 internal sealed class ColocationBuilder(ClusterState state)
 {
@@ -49,7 +50,8 @@ internal sealed class ColocationBuilder(ClusterState state)
         for (var index = 1; index < instance.Children.Length; index++)
         {
             var member = instance.Children[index];
-            // A member that is not critical, or the connection of a bundle's replica, does not move earlier members.
+            // A member normally influences where the previous member is placed. There are two exceptions: a member
+            // with critical=false, and the implied resource that connects the cluster to a container of a bundle.
             var influences = member.Settings.IsCritical != false
                 && member is not { Definition.IsImplied: true, RemoteNode: not null };
             Add(new Colocation(
@@ -136,6 +138,7 @@ internal sealed class ColocationBuilder(ClusterState state)
     private static void Add(Colocation colocation)
     {
         Invariant.That(colocation.Dependent != colocation.Primary);
+        // Each list is named after the other side: the dependent lists its primaries, and the primary its dependents.
         colocation.Dependent.PrimaryColocations = [.. colocation.Dependent.PrimaryColocations, colocation];
         colocation.Primary.DependentColocations = [.. colocation.Primary.DependentColocations, colocation];
     }

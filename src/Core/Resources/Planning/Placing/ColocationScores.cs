@@ -9,10 +9,18 @@ namespace Ocf.Resources.Scheduling;
 /// nodes where they can run.
 /// </summary>
 /// <remarks>
-/// The dependent of a colocation is placed relative to its primary, whose nodes are called hosts. A colocation is
-/// mandatory if its score is plus or minus infinity, and optional otherwise. A bundle is a set of replicas, each with a
-/// container and a connection resource through which a member reaches that container. A quirk is a way in which
-/// Pacemaker plans differently; all quirks are off in an Ocf cluster.
+/// For example, if a web server is colocated with a database, the server is the dependent and the database is the
+/// primary. The database is placed first, and avoids the nodes on which the server cannot run. The server then follows.
+/// <list type="bullet">
+/// <item>A <c>scores</c> array has one score for each node, by node index. A node with a negative score is unusable.
+/// </item>
+/// <item>An instance's <c>Target</c> is the node on which it has been placed. A primary's nodes are its hosts.</item>
+/// <item>A colocation is mandatory if its score is plus or minus infinity, and optional otherwise. Its role is
+/// <c>Role.Unknown</c> if it names no role.</item>
+/// <item>A bundle is a set of replicas. Each has a container, and a connection resource through which a member reaches
+/// that container.</item>
+/// <item>A quirk is a way in which Pacemaker plans differently. All quirks are off in an Ocf cluster.</item>
+/// </list>
 /// </remarks>
 internal sealed class ColocationScores(ClusterState state)
 {
@@ -23,6 +31,9 @@ internal sealed class ColocationScores(ClusterState state)
 
     /// <summary>The longest chain of colocations whose scores are merged.</summary>
     private const int MaxMergeDepth = 200;
+
+    /// <summary>Pacemaker's name for the node attribute that holds the node's name.</summary>
+    private const string NodeNameAttribute = "#uname";
 
     /// <summary>
     /// Returns all colocations in which a primitive is the dependent. The first member of a group represents the whole
@@ -36,7 +47,8 @@ internal sealed class ColocationScores(ClusterState state)
         var inner = instance;
         for (var outer = instance.Parent; outer is not null; outer = outer.Parent)
         {
-            // Stop at a clone: what is inside a bundle goes where its container goes.
+            // A clone is the last enclosing resource that counts. If a bundle encloses that clone, the bundle's
+            // colocations place the containers, and the clone's instances merely follow their containers.
             if (outer.Clone is not null)
             {
                 colocations = colocations.Concat(Enumerable.Reverse(outer.PrimaryColocations));
@@ -81,9 +93,15 @@ internal sealed class ColocationScores(ClusterState state)
     }
 
     /// <summary>Whether a colocation with a whole clone also influences the placement of each instance.</summary>
-    private bool AppliesToInstances(Colocation colocation, Instance clone) =>
-        (state.HasQuirk(Quirk.InstancesYieldToRivals) && colocation.Score < 0)
-        || (!clone.HasInstancePerNode && colocation.PrimaryRole != Role.Promoted);
+    private bool AppliesToInstances(Colocation colocation, Instance clone)
+    {
+        // In Pacemaker, each instance makes way for the resources that avoid the clone.
+        if (state.HasQuirk(Quirk.InstancesYieldToRivals) && colocation.Score < 0) return true;
+
+        // A clone with an instance for every node has no nodes to choose from. A colocation with the promoted role
+        // affects which instance is promoted, and not where the instances run.
+        return !clone.HasInstancePerNode && colocation.PrimaryRole != Role.Promoted;
+    }
 
     /// <summary>
     /// Adjusts the dependent's scores to prefer or avoid the nodes on which the primary has been placed.
@@ -126,23 +144,11 @@ internal sealed class ColocationScores(ClusterState state)
         if (hosts.Count == 0 && !isDroppable && colocation.Score < Score.Infinity) return;
         if (hosts.Count == 0 && colocation.Score > 0)
         {
-            // The primary runs nowhere, so every node loses the score. Undo that if the colocation is optional and
-            // has removed the last usable node.
-            var before = (int[])scores.Clone();
-            foreach (var node in state.Nodes)
-                scores[node.Index] = Score.Add(scores[node.Index], -colocation.Score);
-            if (isDroppable && colocation.Score < Score.Infinity && !HasUsableNode(scores) && HasUsableNode(before))
-                before.CopyTo(scores, 0);
+            ApplyWithoutHost(colocation, scores, isDroppable);
         }
         else if (colocation.Score >= Score.Infinity)
         {
-            // A mandatory colocation bans every node that does not match a host.
-            var isWithCloneInstance = colocation is { Primary.Clone: not null, PrimaryRole: not Role.Promoted };
-            var attribute =
-                state.HasQuirk(Quirk.CloneIgnoresAttribute) && isWithCloneInstance ? "#uname" : colocation.Attribute;
-            foreach (var node in state.Nodes)
-                if (!hosts.Exists(host => HaveSameAttribute(host, node, attribute)))
-                    scores[node.Index] = Score.MinusInfinity;
+            BanNodesAwayFromHosts(colocation, hosts, scores);
             if (isDroppable && FollowsRoleOfClone(colocation)) PreferBestInstance(colocation.Primary, scores);
         }
         else
@@ -151,6 +157,31 @@ internal sealed class ColocationScores(ClusterState state)
             foreach (var host in hosts.DistinctBy(each => each.Attributes[colocation.Attribute]))
                 ApplyToDependent(colocation, host, scores, isDroppable);
         }
+    }
+
+    /// <summary>
+    /// Applies a positive colocation whose primary runs nowhere, so that every node loses the colocation's score. That
+    /// is undone if the colocation is optional and droppable, and has removed the last usable node.
+    /// </summary>
+    private void ApplyWithoutHost(Colocation colocation, int[] scores, bool isDroppable)
+    {
+        var before = (int[])scores.Clone();
+        foreach (var node in state.Nodes)
+            scores[node.Index] = Score.Add(scores[node.Index], -colocation.Score);
+        if (isDroppable && colocation.Score < Score.Infinity && !HasUsableNode(scores) && HasUsableNode(before))
+            before.CopyTo(scores, 0);
+    }
+
+    /// <summary>Applies a mandatory positive colocation, which bans every node that matches no host.</summary>
+    private void BanNodesAwayFromHosts(Colocation colocation, List<Node> hosts, int[] scores)
+    {
+        // With a clone, Pacemaker ignores the colocation's attribute and demands the same node.
+        var isWithCloneInstance = colocation is { Primary.Clone: not null, PrimaryRole: not Role.Promoted };
+        var ignoresAttribute = state.HasQuirk(Quirk.CloneIgnoresAttribute) && isWithCloneInstance;
+        var attribute = ignoresAttribute ? NodeNameAttribute : colocation.Attribute;
+        foreach (var node in state.Nodes)
+            if (!hosts.Exists(host => HaveSameAttribute(host, node, attribute)))
+                scores[node.Index] = Score.MinusInfinity;
     }
 
     /// <summary>Whether the colocation is with a clone's promoted role or, in Pacemaker, its unpromoted one.</summary>
@@ -209,8 +240,9 @@ internal sealed class ColocationScores(ClusterState state)
     }
 
     /// <summary>
-    /// Returns the clone's scores that count for its promoted role. A dependent that can run beside any instance is no
-    /// reason to demote a primary, although it is in Pacemaker (scenario a-held-follower-does-not-move-its-primary).
+    /// Returns a copy of the clone's scores, merged with the scores of the dependents of its promoted role. Unlike in
+    /// Pacemaker, a dependent that can run beside any instance does not count, so it never causes a demotion
+    /// (scenario <c>a-held-follower-does-not-move-its-primary</c>).
     /// </summary>
     public int[] GetPromotionScores(Instance clone)
     {
@@ -221,6 +253,10 @@ internal sealed class ColocationScores(ClusterState state)
         return scores;
     }
 
+    /// <summary>
+    /// Whether the dependent's scores affect where the primary is placed. In Pacemaker they always do while the primary
+    /// is stopped, even with <c>influence=false</c>.
+    /// </summary>
     private bool HasInfluence(Colocation colocation, Instance primary) => colocation.Influences
         || (state.HasQuirk(Quirk.StoppedIsInfluenced) && !Array.Exists(primary.Primitives, each => each.IsActive));
 
@@ -234,7 +270,7 @@ internal sealed class ColocationScores(ClusterState state)
         foreach (var colocation in (instance.EnclosingClone ?? instance).DependentColocations)
             if (colocation.PrimaryRole == Role.Promoted && colocation.Influences)
                 MergeDependent(colocation, scores, sign: 1, depth: 0);
-        // A dependent that may not run there is no reason against the promotion.
+        // The dependents cannot push the sum below zero, so a dependent that is banned here cannot veto the promotion.
         var sum = Math.Max(0, Score.Add(score, scores[node.Index]));
         // Reuse the array for the opposite direction: the colocations in which the promoted role is the dependent.
         Array.Clear(scores);
@@ -256,7 +292,10 @@ internal sealed class ColocationScores(ClusterState state)
                 && GetHostsInRole(colocation.Primary, colocation.PrimaryRole).Contains(node));
     }
 
-    /// <summary>In Pacemaker, a colocation with any instance of a clone binds only an interleaved dependent.</summary>
+    /// <summary>
+    /// Whether the colocation does not bind the promoted role. That is so in Pacemaker if the primary is a clone in a
+    /// role other than promoted, and the dependent is a clone that is not interleaved.
+    /// </summary>
     private bool IsIgnoredForPromotion(Colocation colocation) =>
         state.HasQuirk(Quirk.ColocationRanksPromotion)
         && colocation is
@@ -281,8 +320,11 @@ internal sealed class ColocationScores(ClusterState state)
         if (dependent.IsMergingScores || depth > MaxMergeDepth) return;
         var merged = (int[])scores.Clone();
         foreach (var node in state.Nodes)
-            merged[node.Index] = Score.Add(
-                merged[node.Index], Scale(GetDependentScore(dependent, node, colocation), sign * colocation.Score));
+        {
+            var scaledScore = Scale(GetDependentScore(dependent, node, colocation), sign * colocation.Score);
+            merged[node.Index] = Score.Add(merged[node.Index], scaledScore);
+        }
+
         if (ShouldDropPreference(scores, merged)) return;
         dependent.IsMergingScores = true;
         merged.CopyTo(scores, 0);
@@ -309,7 +351,7 @@ internal sealed class ColocationScores(ClusterState state)
     /// </summary>
     private int GetDependentScore(Instance dependent, Node node, Colocation colocation)
     {
-        if (colocation.Attribute == "#uname") return dependent.Scores[node.Index];
+        if (colocation.Attribute == NodeNameAttribute) return dependent.Scores[node.Index];
         var matching =
             state.Nodes.Where(other => other.IsAvailable && HaveSameAttribute(other, node, colocation.Attribute));
         return matching.Select(other => dependent.Scores[other.Index]).DefaultIfEmpty(Score.MinusInfinity).Max();
@@ -325,7 +367,7 @@ internal sealed class ColocationScores(ClusterState state)
         return dependent.RemoteNode is not null && node.Connection?.Target is { } member ? member : node;
     }
 
-    /// <summary>Returns the first member of a group, which is placed first; any other resource is its own.</summary>
+    /// <summary>Returns the first member of a group, which is placed first, or else the instance itself.</summary>
     private static Instance GetFirstMember(Instance instance) =>
         instance.Kind == ResourceKind.Group && instance.Children.Length > 0
             ? GetFirstMember(instance.Children[0])
@@ -335,7 +377,8 @@ internal sealed class ColocationScores(ClusterState state)
     public static int Scale(int dependentScore, int colocationScore)
     {
         Invariant.That(Math.Abs(dependentScore) <= Score.Infinity);
-        // That a dependent avoids both the node and the primary is no reason for the primary to go there.
+        // If the dependent avoids both the node and the primary, the product would be positive. But that must not
+        // attract the primary to the node.
         if (dependentScore == 0 || (dependentScore < 0 && colocationScore < 0)) return 0;
         if (Math.Abs(colocationScore) >= Score.Infinity) return colocationScore > 0 ? dependentScore : -dependentScore;
         // Pacemaker rounds a result of zero towards the sign of the colocation, even if the dependent avoids the node.
@@ -346,10 +389,9 @@ internal sealed class ColocationScores(ClusterState state)
     private bool HasUsableNode(int[] scores) =>
         state.Nodes.Exists(node => scores[node.Index] >= 0 && node.IsAvailable);
 
-    /// <summary>Whether two nodes have the same value of the attribute. <c>#uname</c> is the node's name.</summary>
+    /// <summary>Whether two nodes have the same value of the attribute.</summary>
     public static bool HaveSameAttribute(Node host, Node node, string attribute) =>
-        attribute == "#uname" ? host == node
-            : host.Attributes[attribute] == node.Attributes[attribute];
+        attribute == NodeNameAttribute ? host == node : host.Attributes[attribute] == node.Attributes[attribute];
 
     /// <summary>
     /// Returns the nodes that host the colocation's primary. A dependent colocated with a group needs the whole group.
@@ -396,6 +438,10 @@ internal sealed class ColocationScores(ClusterState state)
             }
     }
 
+    /// <summary>
+    /// Whether a clone instance does not count as a host: it is blocked or, in Pacemaker, frozen because its ticket is
+    /// lost.
+    /// </summary>
     private bool IsBlockedOrFrozen(Instance instance) =>
         instance.IsBlocked || (instance.IsFrozen && state.HasQuirk(Quirk.FrozenIsNoCompany));
 

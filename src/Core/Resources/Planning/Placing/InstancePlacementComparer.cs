@@ -12,9 +12,14 @@ namespace Ocf.Resources.Scheduling;
 /// </remarks>
 internal sealed class InstancePlacementComparer(ClusterState state, Instance clone) : IComparer<Instance>
 {
-    // The ranks: an instance may stay on its node, has no usable node, or has a negative score where it runs.
+    // The ranks, which classify an instance by its current node.
+    // The instance runs on an available node, and its score there is not negative.
     private const int MayStay = 0;
+
+    // The instance runs nowhere, or on a node that is not available.
     private const int NoUsableNode = 1;
+
+    // The instance has a negative score on the node where it runs.
     private const int BannedFromNode = 2;
 
     // True only when planning as Pacemaker does, which places the instances on a banned or leaving node last.
@@ -26,42 +31,57 @@ internal sealed class InstancePlacementComparer(ClusterState state, Instance clo
         var leftLead = left.LeadPrimitive;
         var rightLead = right.LeadPrimitive;
         // Each criterion breaks the ties of the previous one. First come the instances that cannot be moved, and among
-        // them the orphans last.
+        // them the orphans (instances that the configuration no longer calls for) last.
         var order = IsMovable(leftLead).CompareTo(IsMovable(rightLead));
         if (order == 0 && !IsMovable(leftLead)) order = left.IsOrphan.CompareTo(right.IsOrphan);
         // Instances that are banned from their node come last. Then the higher promotion score wins, then the rank.
         if (order == 0) order = (GetRank(leftLead) == BannedFromNode).CompareTo(GetRank(rightLead) == BannedFromNode);
         if (order == 0) order = rightLead.BestPromotionScore.CompareTo(leftLead.BestPromotionScore);
         if (order == 0) order = GetRank(leftLead).CompareTo(GetRank(rightLead));
-        if (order == 0 && GetRank(leftLead) == NoUsableNode)
-        {
-            // Both need a new node. Healthy before failed, then the best score on any node, then active, then online.
-            order = MustRecover(leftLead).CompareTo(MustRecover(rightLead));
-            if (order == 0) order = GetBestScore(rightLead).CompareTo(GetBestScore(leftLead));
-            if (order == 0) order = rightLead.IsActive.CompareTo(leftLead.IsActive);
-            if (order == 0) order = IsOnline(rightLead).CompareTo(IsOnline(leftLead));
-            if (order == 0 && _placesBannedLast) order = IsLeaving(leftLead).CompareTo(IsLeaving(rightLead));
-            if (order == 0) order = leftLead.IsFailed.CompareTo(rightLead.IsFailed);
-        }
-
-        if (order == 0 && GetRank(leftLead) != NoUsableNode)
-        {
-            // Both run on a node. The one on the node that the clone prefers comes first, then the healthy one.
-            var leftNode = leftLead.RunningOn[0];
-            var rightNode = rightLead.RunningOn[0];
-            order = clone.Scores[rightNode.Index].CompareTo(clone.Scores[leftNode.Index]);
-            if (order == 0) order = leftLead.IsFailed.CompareTo(rightLead.IsFailed);
-        }
-
+        if (order == 0)
+            order = GetRank(leftLead) == NoUsableNode
+                ? CompareWithoutUsableNode(leftLead, rightLead)
+                : CompareByCurrentNode(leftLead, rightLead);
         return order != 0 ? order : left.Number.CompareTo(right.Number);
     }
 
+    /// <summary>Compares two instances that both need a new node.</summary>
+    private int CompareWithoutUsableNode(Instance leftLead, Instance rightLead)
+    {
+        // Instances that need no recovery come first, and then those with the best score on any node.
+        var order = MustRecover(leftLead).CompareTo(MustRecover(rightLead));
+        if (order == 0) order = GetBestScore(rightLead).CompareTo(GetBestScore(leftLead));
+        // Active instances come before stopped ones, and those on an online node before the others.
+        if (order == 0) order = rightLead.IsActive.CompareTo(leftLead.IsActive);
+        if (order == 0) order = IsOnline(rightLead).CompareTo(IsOnline(leftLead));
+        // Instances on a leaving node come later, and so do failed ones.
+        if (order == 0 && _placesBannedLast) order = IsLeaving(leftLead).CompareTo(IsLeaving(rightLead));
+        if (order == 0) order = leftLead.IsFailed.CompareTo(rightLead.IsFailed);
+        return order;
+    }
+
     /// <summary>
-    /// Whether the instance may be placed later. One that cannot be moved, because it is unmanaged, claims its node
-    /// first. Pacemaker makes an exception for an instance that a failure blocks on a node from which it is banned.
+    /// Compares two instances that both run on a node. The instance on the node that the clone prefers comes first, and
+    /// then the instance that has not failed.
     /// </summary>
-    private bool IsMovable(Instance instance) => Placement.IsManaged(instance)
-        || (_placesBannedLast && instance.IsBlocked && instance.Parent == clone && GetRank(instance) == BannedFromNode);
+    private int CompareByCurrentNode(Instance leftLead, Instance rightLead)
+    {
+        var leftNode = leftLead.RunningOn[0];
+        var rightNode = rightLead.RunningOn[0];
+        var order = clone.Scores[rightNode.Index].CompareTo(clone.Scores[leftNode.Index]);
+        return order != 0 ? order : leftLead.IsFailed.CompareTo(rightLead.IsFailed);
+    }
+
+    /// <summary>
+    /// Whether the instance can be moved. An unmanaged instance cannot, so it claims its node first.
+    /// </summary>
+    private bool IsMovable(Instance instance)
+    {
+        if (Placement.IsManaged(instance)) return true;
+        // Pacemaker also treats an instance as movable if a failure blocks it on a node from which it is banned.
+        return _placesBannedLast
+            && instance.IsBlocked && instance.Parent == clone && GetRank(instance) == BannedFromNode;
+    }
 
     /// <summary>Classifies the instance by the first node on which it runs. See the rank constants.</summary>
     private int GetRank(Instance instance) => instance.RunningOn switch

@@ -4,7 +4,8 @@ using Ocf.Kernel;
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// Chooses the node with the best score for a primitive. Ties are broken by health, free capacity, load, and name.
+/// Chooses the node with the best score for a primitive. Ties are broken in this order: a node that is not degraded,
+/// more free capacity, less load, the node on which the resource runs, and the name.
 /// </summary>
 /// <remarks>A primitive is a single resource, as opposed to a group or a clone.</remarks>
 internal sealed class NodeSelector(ClusterState state)
@@ -21,7 +22,7 @@ internal sealed class NodeSelector(ClusterState state)
             if (instance.Scores[node.Index] >= 0 && node.IsAvailable)
                 _candidates.Add(node);
         var nodes = _candidates;
-        // NodeToKeep is set for a running instance of a clone that should not change places with another instance.
+        // NodeToKeep is set for a running instance of a clone that should not swap nodes with another instance.
         if (instance.NodeToKeep is { } nodeToKeep && MayStayOn(instance, nodeToKeep)) return nodeToKeep;
         if (state.Options.CountsCapacity) nodes = FilterByCapacity(instance, reservations);
         Node? best = null;
@@ -85,6 +86,7 @@ internal sealed class NodeSelector(ClusterState state)
         if (order == 0 && state.Options.PlacementStrategy == PlacementStrategy.Minimal)
             return string.CompareOrdinal(left.Name, right.Name);
         if (order == 0) order = left.Load.CompareTo(right.Load);
+        // False sorts before true, so the swapped operands put the current node first.
         if (order == 0 && FindCurrentNode(instance) is { } currentNode)
             order = (right == currentNode).CompareTo(left == currentNode);
         return order != 0 ? order : string.CompareOrdinal(left.Name, right.Name);

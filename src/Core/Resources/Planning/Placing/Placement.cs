@@ -3,17 +3,19 @@ using Ocf.Kernel;
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// Assigns a node to every instance, the most important resources first. The algorithm is greedy: a resource's
-/// primaries are placed before it, and no choice is revisited.
+/// Assigns a node to every instance, the most important resources first. The algorithm is greedy, so no choice is
+/// revisited. If resource A is colocated with resource B, then B is a "primary" of A, and is placed before A.
 /// </summary>
 /// <remarks>
 /// This folder chooses a node for each instance. <c>Preferences</c> computes the initial scores,
 /// <c>ColocationScores</c> and <c>TicketRules</c> adjust them, and <c>NodeSelector</c> picks the best node.
 /// <c>Placement</c> directs this work, and leaves clones to <c>ClonePlacement</c>. <c>Utilization</c> and
-/// <c>CapacityReservations</c> account for capacity. The primaries of a resource are those with which it is colocated.
-/// A primitive is a single resource. A remote node is reached through a connection resource, which runs on a member; a
+/// <c>CapacityReservations</c> account for capacity.
+/// <para>
+/// A primitive is a single resource. A remote node is reached through a connection resource, which runs on a member. A
 /// guest is a remote node that lives in a container resource. A null <c>Target</c> after placement means that the
-/// resource is to run nowhere.
+/// resource is to run nowhere. A quirk is a behaviour of Pacemaker that the planner can imitate on request.
+/// </para>
 /// </remarks>
 internal sealed class Placement(ClusterState state)
 {
@@ -47,6 +49,7 @@ internal sealed class Placement(ClusterState state)
             RemoteNodes.RecoverGuest(node);
         }
 
+        // Then place all other resources. When capacity counts, the order decides which resources still fit.
         foreach (var resource in state.Options.CountsCapacity ? ResourceOrder.Sort(state) : state.Resources)
             Place(resource);
         Invariant.That(state.Primitives.All(instance => instance.Phase == PlacingPhase.Placed));
@@ -58,6 +61,7 @@ internal sealed class Placement(ClusterState state)
     /// </summary>
     private bool IsLostWithResources(Node node, Instance connection)
     {
+        // The connection still counts as running, but no member can run it any more.
         var isActiveWithoutTarget = connection is { Target: null, IsActive: true };
         if (!isActiveWithoutTarget || !state.Options.FencingEnabled) return false;
         var areAllHostsUnclean = Array.TrueForAll(connection.RunningOn, host => host.IsUnclean);
@@ -74,7 +78,10 @@ internal sealed class Placement(ClusterState state)
         node.Kind == NodeKind.Remote && primitive.IsProbedOn(node)
         && Array.TrueForAll((primitive.EnclosingClone ?? primitive).Primitives, peer => !peer.IsKnownOn[node.Index]);
 
-    /// <summary>Places a resource unless that has begun. A child is placed as part of its unplaced parent.</summary>
+    /// <summary>
+    /// Places a resource, unless its placement has already begun. If its parent (a group or clone) is still unplaced,
+    /// places the whole parent instead.
+    /// </summary>
     public void Place(Instance instance)
     {
         if (instance.Phase != PlacingPhase.Open) return;

@@ -7,10 +7,16 @@ namespace Ocf.Resources.Scheduling;
 /// The scheduler applies these scores before placement begins.
 /// </summary>
 /// <remarks>
-/// In an opt-in cluster (one that is not symmetric) a resource runs only on the nodes to which a location constraint
-/// admits it. Discovery is a constraint's setting for probes; with exclusive discovery, the resource is probed and may
-/// run only on the nodes of such constraints. A connection is the resource through which a member reaches a remote
-/// node, and an implied resource is generated rather than configured, as the parts of a bundle are.
+/// The terms are Pacemaker's:
+/// <list type="bullet">
+/// <item>In an opt-in cluster (not symmetric), a resource runs only where a location constraint admits it.</item>
+/// <item>Discovery is a constraint's setting for probes. With exclusive discovery, the resource is probed and may run
+/// only on the nodes of such constraints.</item>
+/// <item>A guest is a remote node inside a resource (its container), such as a virtual machine. A bundle is a resource
+/// that consists of containers and what runs in them.</item>
+/// <item>A connection is the resource through which a member reaches a remote node. Its <c>RemoteNode</c> is set.</item>
+/// <item>An implied resource is generated rather than configured, as the parts of a bundle are.</item>
+/// </list>
 /// </remarks>
 internal sealed class Preferences(ClusterState state)
 {
@@ -138,11 +144,10 @@ internal sealed class Preferences(ClusterState state)
         // Record whether the resource is probed on this node. Exclusive discovery overrides every other setting.
         instance.DiscoveryModes[node.Index] = constraint.Discovery switch
         {
-            LocationConstraint.Never when instance.DiscoveryModes[node.Index] != DiscoveryMode.Exclusive =>
-                DiscoveryMode.Hidden,
             LocationConstraint.Exclusive => DiscoveryMode.Exclusive,
-            LocationConstraint.ScoreOnly => instance.DiscoveryModes[node.Index],
             _ when instance.DiscoveryModes[node.Index] == DiscoveryMode.Exclusive => DiscoveryMode.Exclusive,
+            LocationConstraint.Never => DiscoveryMode.Hidden,
+            LocationConstraint.ScoreOnly => instance.DiscoveryModes[node.Index],
             _ => DiscoveryMode.Known,
         };
         instance.HasExclusiveDiscovery |= constraint.Discovery == LocationConstraint.Exclusive;

@@ -4,20 +4,29 @@ using Ocf.Kernel;
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// Sorts resources for placement when capacity counts. After priority, those that would lose most on another node come
-/// first: by their score where they run, then by their scores on the nodes with the most capacity.
+/// Decides the order in which resources are placed when nodes have limited capacity, because a resource that is placed
+/// early gets the first choice of nodes.
 /// </summary>
+/// <remarks>
+/// Resources are compared by these values in turn, and the higher value comes first:
+/// <list type="number">
+/// <item>The priority.</item>
+/// <item>The score on the node where the resource runs.</item>
+/// <item>The score on each node, beginning with the preferred nodes.</item>
+/// </list>
+/// </remarks>
 internal static class ResourceOrder
 {
     public static List<Instance> Sort(ClusterState state)
     {
-        // Order the nodes: the available ones first, and within that by free capacity or by name. A resource's sort key
-        // is its priority, its score where it runs, and then its score on each node in this order.
+        // The preferred nodes are the available ones. The balanced strategy breaks ties by free capacity, and the other
+        // strategies by name.
         var nodes = state.Options.PlacementStrategy == PlacementStrategy.Balanced
             ? state.Nodes.Order(Comparer<Node>.Create(Utilization.CompareFreeCapacity)).ToList()
             : state.Nodes.OrderBy(node => node.Name, StringComparer.Ordinal).ToList();
         nodes = [.. nodes.OrderBy(node => !node.IsAvailable)];
         var lexicographicOrder = Comparer<int[]>.Create((one, other) => one.AsSpan().SequenceCompareTo(other));
+        // This quirk imitates Pacemaker, whose order also counts the resources that a resource must stay away from.
         var countsAntiColocations = state.HasQuirk(Quirk.RivalsRank);
         return [.. state.Resources
             .OrderByDescending(each => GetSortKey(each, nodes, countsAntiColocations), lexicographicOrder)];
@@ -39,10 +48,10 @@ internal static class ResourceOrder
             : Score.MinusInfinity;
 
     /// <summary>
-    /// Returns the resource's score on a node, plus those of the resources colocated with it, except dependent clones.
-    /// On an unavailable node, each colocated resource counts as minus infinity, and so does a group of several
-    /// members. With <paramref name="countsAntiColocations"/>, the resources that this one avoids count too, as they do
-    /// in Pacemaker.
+    /// Returns the resource's score on a node, plus the weighted scores of the resources colocated with it. These are
+    /// its primaries (the resources that it follows) and its dependents (the resources that follow it, except clones).
+    /// A primary that the resource avoids counts only with <paramref name="countsAntiColocations"/>. On an unavailable
+    /// node, each colocated resource counts as minus infinity, and so does a group of several members.
     /// </summary>
     private static int GetCombinedScore(Instance instance, Node node, bool countsAntiColocations)
     {
@@ -66,6 +75,7 @@ internal static class ResourceOrder
         return sum;
     }
 
+    /// <summary>Returns a clone's own score on the node, or else the sum of the scores of the primitives.</summary>
     private static int GetOwnScore(Instance instance, Node node) =>
         instance.Clone is not null ? instance.Scores[node.Index]
             : instance.Primitives.Aggregate(0, (sum, each) => Score.Add(sum, each.Scores[node.Index]));

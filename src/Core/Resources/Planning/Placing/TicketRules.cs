@@ -19,6 +19,7 @@ internal sealed class TicketRules(ClusterState state)
                     Apply(constraint, instance, set.Role);
         }
 
+        // These rules only add scores, so no resource has been placed yet.
         Invariant.That(state.Resources.TrueForAll(resource => resource.Phase == PlacingPhase.Open));
     }
 
@@ -37,6 +38,7 @@ internal sealed class TicketRules(ClusterState state)
 
         switch (constraint.LossPolicy)
         {
+            // Fence each node that still runs the resource in the role that needs the ticket.
             case "fence" when state.Options.FencingEnabled:
                 foreach (var each in instance.Primitives)
                     if (role != Role.Promoted || each.Role == Role.Promoted)

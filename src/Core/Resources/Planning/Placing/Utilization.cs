@@ -32,6 +32,7 @@ internal static class Utilization
         if (fittingAll.Count > 0) return fittingAll;
 
         // No node has room for everything. Fall back on the nodes with the most free capacity.
+        // CompareFreeCapacity sorts the node with the most free capacity first, so that node is the minimum.
         var roomiest = fitting.MinBy(node => node, Comparer<Node>.Create(CompareFreeCapacity));
         var roomiestNodes = fitting.FindAll(node => roomiest is not null && CompareFreeCapacity(node, roomiest) == 0);
         if (!imitatesPacemaker) return roomiestNodes;
@@ -44,8 +45,8 @@ internal static class Utilization
     }
 
     /// <summary>
-    /// Returns the node's slot in Pacemaker's hash table of node ids, of which it picks the first among equal nodes.
-    /// This is the order that was observed in clusters of up to five nodes.
+    /// Returns the slot of the node's id in Pacemaker's hash table. Among equal nodes, Pacemaker picks the one with the
+    /// lowest slot. The formula reproduces the order that was observed in clusters of up to five nodes.
     /// </summary>
     private static uint GetHashSlot(Node node) =>
         unchecked(11 * node.Id.Aggregate(0u, (sum, letter) => 31 * sum + letter)) % 7;
@@ -62,14 +63,15 @@ internal static class Utilization
     }
 
     /// <summary>
-    /// Returns the resources that need room on the same node: the instance, the rest of its group, and the resources
-    /// directly colocated with either. Of a clone, one instance counts. Resources that are placed already are left out.
-    /// With <paramref name="isTransitive"/> it follows colocations transitively and stops at clones, as Pacemaker does.
+    /// Returns the "companions", the resources that need room on the same node: the instance, the rest of its group,
+    /// and the resources directly colocated with either. Resources that are placed already are left out. With
+    /// <paramref name="isTransitive"/> it follows colocations transitively and stops at clones, as Pacemaker does.
     /// </summary>
     private static List<Instance> FindCompanions(Instance instance, bool isTransitive)
     {
         var unit = instance.Parent is { Kind: ResourceKind.Group } group ? group : instance;
         var companions = unit.Primitives.ToList();
+        // A node runs only one instance of a colocated clone, so count just the clone's first child.
         companions.AddRange(GetMandatoryColocationPeers(instance).SelectMany(
             other => other.Clone is null ? other.Primitives : other.Children[0].Primitives));
         // The list grows during the loop, so the resources that are added are visited too.

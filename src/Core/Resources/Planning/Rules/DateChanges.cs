@@ -55,6 +55,7 @@ internal static class DateChanges
 
     private static long FindSpecificationChange(DateSpecification specification, long now)
     {
+        // The specification lists ranges of calendar parts, such as hours 9-16. Step forward until its result changes.
         // Advance in the smallest unit that the specification names, or else in days.
         var unitSeconds =
             SubDayUnits.FirstOrDefault(each => specification.Ranges.Any(range => range.Key == each.Part)).Seconds;

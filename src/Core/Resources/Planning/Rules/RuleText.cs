@@ -54,6 +54,7 @@ public static class RuleText
         DateCondition date => DateConditionSyntax.Format(date),
         AttributeCondition { Operation: "defined" or "not_defined" } attribute =>
             $"{attribute.Operation} {attribute.Attribute}",
+        // The syntax can express a comparison only with a literal value that is one word.
         AttributeCondition { Source: "" or "literal", Value: { } value } attribute when IsSingleWord(value) =>
             string.Join(' ',
                 new[] { attribute.Attribute, attribute.Operation, attribute.Type, value }.Where(word => word != "")),
@@ -96,6 +97,7 @@ public static class RuleText
         if (firstToken is "defined" or "not_defined")
             return CreateRule(
                 any: false, [new AttributeCondition(secondToken, firstToken, null, Type: "", Source: "")]);
+
         if (!Comparisons.Contains(secondToken) || !tokens.TryDequeue(out var value) || value == ")") return null;
         // A comparison is "ATTRIBUTE OPERATOR [TYPE] VALUE". A type name counts as the type only if a value follows.
         var type = "";

@@ -17,10 +17,16 @@ internal readonly record struct ScheduledStep(int Resource, NodeId Node, AgentAc
 /// the action graph and sorting it. Explanations read their reasons from here, and never derive them again.
 /// </summary>
 /// <remarks>
-/// This folder computes the schedule of a running cluster. <c>ClusterSchedule</c> runs placement and ordering. If a
-/// wanted role stays down, <c>PlacementOptimizer</c> tries a <c>PlacementSearch</c>. <c>MigrationDeadlock</c> and
-/// <c>PromotionLoopGuard</c> find moves that could never begin or would undo themselves. A role is a resource, either
-/// in any role or only as the promoted instance (<see cref="ResourceRole"/>).
+/// A "role" is a resource either as active in any way, or as promoted (<see cref="ResourceRole"/>). A "dynamic score"
+/// is a ban or a preference that comes from the current situation. <see cref="Create"/> works in layers, each of which
+/// calls the next one, possibly several times:
+/// <list type="number">
+/// <item><see cref="Create"/> bans moves that would undo themselves.</item>
+/// <item><see cref="ComputeWithSearch"/> looks for a better placement if a role that should run stays down.</item>
+/// <item><see cref="ComputeWithAvoidances"/> drives resources off nodes where they keep failing, if harmless.</item>
+/// <item><see cref="Compute"/> replaces live migrations that would deadlock by a stop and a start.</item>
+/// <item>The constructor runs Pacemaker's scheduling rules once.</item>
+/// </list>
 /// </remarks>
 internal sealed class ClusterSchedule
 {
@@ -40,10 +46,14 @@ internal sealed class ClusterSchedule
     {
         Input = input;
         _stateBuilder = new InitialStateBuilder(input, input.BuildSchedulerInput(nonMigratingGroups, dynamicScores));
+
+        // Score the nodes, and place the resources.
         new Preferences(State).Apply();
         new TicketRules(State).Apply();
         _preferences = OwnPreference.ReadAll(State, Model);
         new Placement(State).PlaceAll();
+
+        // Build the graph of the actions that lead to that placement, and sort it into execution order.
         _transition = new Transition(State);
         _transition.ResolveSteps(
             Model.Orders.All is [] ? null : new DependentRestarts(Model.Orders, Instances, _transition));
@@ -53,7 +63,8 @@ internal sealed class ClusterSchedule
                     instance.Definition.Index, Model.GetNodeId(node), action, step.GetPredecessorExecutionIndexes())
                 : new ScheduledStep(
                     Resource: -1, Node: default, Action: default, step.GetPredecessorExecutionIndexes()));
-        // Each resource has two roles: started and promoted.
+
+        // Record where each role ends up. Each resource has two roles: started and promoted.
         _finalNodes = new NodeSet[2 * Model.ComponentByResource.Length];
         foreach (var instance in State.Primitives)
         {
@@ -163,6 +174,7 @@ internal sealed class ClusterSchedule
     public OwnPreference GetOwnPreference(int resource) => _preferences[resource];
 
     /// <summary>What locations and commands add to the promotion score of the resource on that node.</summary>
+    /// <remarks>Only the resource's first instance is consulted.</remarks>
     public int GetPromotionPreference(int resource, NodeId node) => Instances[resource].Take(1)
         .SelectMany(each => each.PromotionPreferences)
         .Where(each => Model.GetNodeId(each.Node) == node)
@@ -238,14 +250,16 @@ internal sealed class ClusterSchedule
         foreach (var member in group.Members)
             if (Input[member.Index, node].StopReason is not ReasonKind.None and var memberStopReason)
                 return new(memberStopReason, member.Id);
-        // The subject "it" stands for the whole group in the text that operators see.
+        // The second argument of a reason is its subject in the text that operators see. "it" is the whole group.
         if (groupInput.StopReason != ReasonKind.None) return new(groupInput.StopReason, "it");
         // The first disabled member of a group stops itself and all later members.
         if (group.Members.ElementAtOrDefault(groupInput.EnabledMembers) is { } disabled && disabled.Index <= resource)
             return new(ReasonKind.Disabled, disabled.Id);
+        // No scheduled instance runs on the node, so what runs there is a leftover that only needs a stop.
         if (Instances[resource].FirstOrDefault(each => each.RunningOn.Contains(schedulerNode)) is not { } instance)
             return new(ReasonKind.Leftover);
         if (instance is { RunningOn.Length: > 1, PartialMigration: null }) return new(ReasonKind.RunsTwice);
+        // The instance leaves the node, either because it is banned there or because it is drawn elsewhere.
         if (instance.Target != schedulerNode)
             return GetBanReason(group, node) is { Exists: true } ban
                 ? ban
@@ -274,8 +288,11 @@ internal sealed class ClusterSchedule
     /// <summary>Explains why the group goes to <paramref name="target"/>, which is null if it goes nowhere.</summary>
     private Reason GetMoveReason(Node? target, ResourceGroup group, NodeId currentNode)
     {
+        // Surplus: the clone has enough instances on other nodes.
         if (target is null) return new(ReasonKind.Surplus);
         if (HasPreference(ReasonKind.Move, group, Model.GetNodeId(target))) return new(ReasonKind.Move, target.Name);
+        // An unsteady node is degraded, has a full disk or was often fenced. A preference of the kind Unsteady draws
+        // the group to the nodes that are not unsteady, so the node that lacks the preference is the unsteady one.
         var leavesUnsteadyNode = HasPreference(ReasonKind.Unsteady, group, Model.GetNodeId(target))
             && !HasPreference(ReasonKind.Unsteady, group, currentNode);
         if (leavesUnsteadyNode) return new(ReasonKind.Unsteady, Model.Cluster.NameOf(currentNode));

@@ -59,6 +59,7 @@ internal sealed class PlacementLimits
     }
 
     /// <summary>The roles that a schedule stops or demotes, also for a restart.</summary>
+    /// <remarks>A step with a negative resource index belongs to no resource, and is skipped.</remarks>
     public static IEnumerable<(ResourceRole Role, NodeId Node)> GetStoppedRoles(ClusterSchedule schedule) =>
         from step in schedule.Steps
         where step is { Resource: >= 0, Action: AgentAction.Stop or AgentAction.Demote }
@@ -120,7 +121,8 @@ internal sealed class PlacementLimits
     private static NodeSet GetAllowedNodes(ResourceRole role, ClusterSchedule schedule)
     {
         var group = schedule.Input.Model.GroupOf(role.Resource);
-        if (group.Instance is not null) return NodeSet.Empty;
+        var isUniqueCloneInstance = group.Instance is not null;
+        if (isUniqueCloneInstance) return NodeSet.Empty;
         var nodes = schedule.GetOwnPreference(role.Resource).Allowed;
         if (!role.IsPromoted) return nodes;
         return group.StaysUnpromoted ? NodeSet.Empty : GetPromotableNodes(role, nodes, schedule);
@@ -133,14 +135,17 @@ internal sealed class PlacementLimits
     private static NodeSet GetPromotableNodes(ResourceRole role, NodeSet nodes, ClusterSchedule schedule)
     {
         var group = schedule.Input.Model.GroupOf(role.Resource);
-        // A better placement may keep an instance that this schedule would stop.
+        // Include the instances that run now, because a better placement may keep one that this schedule would stop.
         var active =
             schedule.GetFinalActiveNodes(role.Resource) | schedule.Input.RunningOn(role with { IsPromoted = false });
+        // A candidate has a score from its agent, which is not negative once the configured preference is added.
         var candidates = (nodes & active).Where(node => GetAgentScore(node) is { } score
             && Score.Add(score, schedule.GetPromotionPreference(role.Resource, node)) >= 0);
+
         // The threshold is the lowest score among the best candidates and the nodes that the scheduler has chosen.
         var bestScores = candidates.Select(GetAgentScore).OrderDescending().Take(group.Members[0].MaxPromoted);
-        var minScore = bestScores.Concat(schedule.GetFinalNodes(role).Select(GetAgentScore)).Min();
+        var chosenScores = schedule.GetFinalNodes(role).Select(GetAgentScore);
+        var minScore = bestScores.Concat(chosenScores).Min();
         return candidates.Where(node => GetAgentScore(node) >= minScore);
 
         // Sums the promotion scores of the group's members. Null if no agent has set one on that node.

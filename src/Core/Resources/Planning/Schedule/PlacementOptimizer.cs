@@ -10,6 +10,12 @@ namespace Ocf.Resources;
 /// if it runs more, and interrupts nothing but parts of the services that come up. Otherwise the proposal is rejected,
 /// and the search is repeated a few times.
 /// </summary>
+/// <remarks>
+/// A <i>role</i> is a resource, either started or promoted. A <i>goal</i> is a role that has too few instances. A
+/// <i>solution</i> is a list of changes that gives one goal one more instance, and a <i>proposal</i> is the placement
+/// after all solutions. A <i>component</i> is a set of resources whose placements can affect each other. A proposal
+/// succeeds or fails separately in each component.
+/// </remarks>
 internal sealed class PlacementOptimizer
 {
     /// <summary>The limit on proposals, each of which costs a full schedule.</summary>
@@ -30,9 +36,9 @@ internal sealed class PlacementOptimizer
     // The changes of solutions that the scheduler did not confirm. The search does not propose them again.
     private readonly List<PlacementChange[]> _rejected = [];
 
-    // A component is a set of resources whose placements can affect each other. Resources that constraints connect form
-    // one, which is identified by its root (its lowest resource index). This array maps each root to itself, except
-    // that all roots whose resources compete for capacity map to CapacityComponent.
+    // The model identifies each set of resources that constraints connect by its root, its lowest resource index. This
+    // array maps a root to its component number. That is the root itself, except that all sets whose resources compete
+    // for capacity are merged into CapacityComponent.
     private readonly int[] _componentByRoot;
 
     private PlacementOptimizer(ClusterSchedule original)
@@ -55,8 +61,9 @@ internal sealed class PlacementOptimizer
         ClusterSchedule original, Func<List<DynamicScore>, ClusterSchedule> computeWithBans)
     {
         List<ResourceRole>? goals = null;
-        // A goal is a role that has too few instances. Each resource has two roles: started and promoted.
-        for (var index = 0; index < 2 * original.Input.Model.ComponentByResource.Length; index++)
+        // Each resource has two roles: started and promoted.
+        var roleCount = 2 * original.Input.Model.ComponentByResource.Length;
+        for (var index = 0; index < roleCount; index++)
         {
             if (!PlacementLimits.LacksInstances(ResourceRole.FromIndex(index), original)) continue;
             goals ??= [];
@@ -85,9 +92,11 @@ internal sealed class PlacementOptimizer
             if (failedComponents.Count == 0) return schedule;
             if (proposal == MaxProposals) return _original;
 
-            // The last proposal leaves out what keeps failing, so that it does not hold up unrelated services.
+            // Before the last proposal, drop the goals that keep failing, so that they do not block unrelated services.
             if (proposal == MaxProposals - 1)
                 goals.RemoveAll(goal => failedComponents.Contains(GetComponent(goal.Resource)));
+
+            // Reject one solution in each failed component, so that the next search proposes something else there.
             foreach (var component in solutions.GroupBy(each => GetComponent(each.Goal.Resource)))
                 if (failedComponents.Contains(component.Key))
                     _rejected.Add(FindFailedSolution([.. component], schedule, placement).Changes);
@@ -109,6 +118,7 @@ internal sealed class PlacementOptimizer
     {
         var search = new PlacementSearch(_model.PlacementRules, _options, placement);
         var budget = Math.Max(MinBudgetPerGoal, SharedBudget / Math.Max(1, goals.Count));
+        // The rejected solutions are indexed by their first change, for a fast look-up.
         var rejected = _rejected.ToLookup(changes => changes[0]);
         List<PlacementSolution> solutions = [];
         foreach (var goal in goals)
@@ -123,21 +133,23 @@ internal sealed class PlacementOptimizer
     private List<DynamicScore> CreateBans(TrialPlacement placement, List<PlacementSolution> solutions)
     {
         var solutionsByComponent = solutions.ToLookup(each => GetComponent(each.Goal.Resource));
-        var goalsByChangedResource =
-            solutions.SelectMany(each => each.Changes, (each, change) => (change.Role.Resource, each.Goal))
-                .ToLookup(each => each.Resource, each => each.Goal);
+        var goalsByChangedResource = solutions
+            .SelectMany(each => each.Changes.Select(change => (change.Role.Resource, each.Goal)))
+            .ToLookup(each => each.Resource, each => each.Goal);
         List<DynamicScore> bans = [];
         foreach (var group in _model.Groups)
         {
             var firstMember = group.Members[0].Index;
+            // A group is left alone if no solution has changed its component.
             if (solutionsByComponent[GetComponent(firstMember)].FirstOrDefault() is not { } solution) continue;
             // The bans name the goal for which the group was moved, so that explanations can show it.
             var goal = goalsByChangedResource[firstMember].DefaultIfEmpty(solution.Goal).Last();
             var reason = new Reason(ReasonKind.Reconsidered, _model.Cluster.Resources[goal.Resource].Id);
+
+            // A member of a group runs only where all earlier members run (remainingNodes). So it needs a ban only for
+            // the remaining nodes on which it is not placed. The first member's ban applies to the whole group, which
+            // DynamicScore expresses with the member index -1.
             var remainingNodes = _model.Cluster.AllNodes;
-            // remainingNodes has the nodes on which all earlier members are placed. Each member is banned from those of
-            // them on which it is not placed itself. The ban of the first member applies to the whole group, which a
-            // member index of -1 stands for.
             foreach (var member in group.Members)
             {
                 var placedNodes = placement[new ResourceRole(member.Index)];
@@ -166,12 +178,15 @@ internal sealed class PlacementOptimizer
         ClusterSchedule schedule, TrialPlacement placement, List<PlacementSolution> solutions)
     {
         SortedSet<int> failedComponents = [];
-        for (var index = 0; index < 2 * _model.ComponentByResource.Length; index++)
+        var roleCount = 2 * _model.ComponentByResource.Length;
+        for (var index = 0; index < roleCount; index++)
         {
             var role = ResourceRole.FromIndex(index);
             if (schedule.GetFinalNodes(role).Count < placement[role].Count)
                 failedComponents.Add(GetComponent(role.Resource));
         }
+
+        // The new schedule may stop only what the original stops too, or what a solution was allowed to move.
         SortedSet<int> movable = [.. solutions.SelectMany(each => each.MovableRoles)];
         foreach (var (role, node) in PlacementLimits.GetStoppedRoles(schedule))
             if (!_options.IsStoppedOn(role, node) && !movable.Contains(role.Index))

@@ -15,11 +15,21 @@ internal sealed record PlacementSolution(ResourceRole Goal, PlacementChange[] Ch
 /// A running role may move only if the goal must share a node with it, which makes it part of the service that is down.
 /// </summary>
 /// <remarks>
-/// A role is a resource, either in any role or only as the promoted instance. A change adds a role to a node or removes
-/// it, and <c>placement[role]</c> has the role's nodes after the changes so far. A rule lets its dependent run only in
-/// the same place as one of its primaries or, for an anti-colocation, only where none is. If the rule influences, its
-/// primary may be moved for the sake of the dependent. The search runs in up to three passes: the first interrupts no
-/// healthy instance, the second may move one, and the third may also demote one.
+/// <para>
+/// For example, the goal <c>web</c> must run with <c>db</c>, which runs on n1, but only n2 allows <c>web</c>. The
+/// search adds <c>web</c> to n2, which breaks the colocation. It repairs that by adding <c>db</c> to n2, which exceeds
+/// the instance limit of <c>db</c>. It repairs that by removing <c>db</c> from n1.
+/// </para>
+/// <list type="bullet">
+/// <item>A <i>role</i> is a resource, either in any role or only as the promoted instance.</item>
+/// <item>A <i>change</i> adds a role to a node or removes it. <c>placement[role]</c> has the role's nodes after the
+/// changes so far.</item>
+/// <item>A <i>rule</i> lets its dependent (<c>web</c>) run only where one of its primaries (<c>db</c>) runs or, for an
+/// anti-colocation, only where none does. If the rule <i>influences</i>, the primary may be moved for the
+/// dependent.</item>
+/// </list>
+/// The search runs in up to three passes: the first interrupts no healthy instance, the second may move one, and the
+/// third may also demote one.
 /// </remarks>
 internal sealed class PlacementSearch(PlacementRules rules, PlacementLimits options, TrialPlacement placement)
 {
@@ -66,14 +76,17 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementLimits opti
         if (placement[goal].Count >= options.GetMaxInstances(goal)) return null;
         _isRejected = isRejected;
         _movableRoles = [];
-        for (_allowedInterruption =
-            Interruption.None; _allowedInterruption <= Interruption.Demotion; _allowedInterruption++)
+        Interruption[] passes = [Interruption.None, Interruption.Move, Interruption.Demotion];
+        foreach (var pass in passes)
         {
+            _allowedInterruption = pass;
             _budget = budget;
             if (_allowedInterruption == Interruption.Move) _movableRoles = FindMovableRoles(goal);
             // The later passes can only help if some role may be interrupted.
             if (_allowedInterruption != Interruption.None && _movableRoles.Count == 0) return null;
             if (!TryAlternatives(GetAdditions(goal, options.GetAllowedNodes(goal)), firstUnchecked: 0)) continue;
+
+            // The pass has found a solution. Later searches must treat the running instances that it keeps as healthy.
             foreach (var (role, node, isAdded) in _changes)
                 if (isAdded && options.GetRunningNodes(role).Contains(node))
                     _retainedInstances.Add((role.Index, node.Index));
@@ -167,8 +180,8 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementLimits opti
         options.GetUndisturbedNodes(role).Contains(node) || _retainedInstances.Contains((role.Index, node.Index));
 
     /// <summary>
-    /// Whether moving a single resource would restart a healthy user that is ordered after it. Clones are left to the
-    /// scheduler to judge. If the budget runs out, it assumes a restart.
+    /// Whether moving the role would restart a healthy resource that is ordered after it. Returns false for a clone,
+    /// which the scheduler judges later. Returns true if the budget runs out.
     /// </summary>
     private bool RestartsOtherService(ResourceRole role)
     {
@@ -192,6 +205,8 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementLimits opti
         foreach (var rule in rules.GetRulesForDependent(role))
             if (FindConflict(rule, node) is { } alternatives)
                 return alternatives;
+
+        // The new instance may also conflict with the dependents that must avoid this role.
         foreach (var rule in rules.GetRulesForPrimary(role))
         {
             if (!TrySpendBudget()) return [];
@@ -203,6 +218,7 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementLimits opti
         return placement.FindShortage(role, node) is { } capacityName ? GetEvictions(node, capacityName) : null;
     }
 
+    /// <summary>Checks that a removed instance is replaced, and that the role's dependents can stay.</summary>
     private IEnumerable<PlacementChange>? FindConflictOfRemoval(ResourceRole role)
     {
         // The goal must gain an instance, and other roles must not lose one.
@@ -253,11 +269,9 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementLimits opti
         var primaryNodes = NodeSet.Empty;
         foreach (var primary in rule.Primaries) primaryNodes |= placement[primary] - options.GetBlockedNodes(primary);
         if (primaryNodes.Overlaps(samePlaceNodes) && primaryNodes.Count >= rule.MinInstances) return null;
-        // If a primary is within the scope already, only the count is too low, and any node will do.
-        var candidateNodes =
-            primaryNodes.Overlaps(samePlaceNodes)
-                ? options.GetNodesWithSameAttribute(node, attribute: null)
-                : samePlaceNodes;
+        // If a primary runs at the dependent's location already, only the count is too low, and any node will do.
+        var allNodes = options.GetNodesWithSameAttribute(node, attribute: null);
+        var candidateNodes = primaryNodes.Overlaps(samePlaceNodes) ? allNodes : samePlaceNodes;
         return rule.Primaries.SelectMany(primary => GetAdditions(primary, candidateNodes)).Append(removeDependent);
     }
 

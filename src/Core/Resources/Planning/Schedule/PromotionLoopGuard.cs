@@ -5,10 +5,18 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Prevents moves that would undo themselves (paper 4.4.5). An instance has no promotion score while it restarts. If a
-/// move depends on that score and also causes the restart, the next schedule reverts the move, and the instance
-/// restarts for ever (scenario a-move-does-not-restart-the-instance-whose-score-it-needs).
+/// Prevents resource moves that the next schedule would undo, which would repeat for ever (paper 4.4.5).
 /// </summary>
+/// <remarks>
+/// An instance of a promotable clone has no promotion score while it restarts. That can cause a loop:
+/// <list type="number">
+/// <item>Because of an instance's promotion score, a schedule moves a related resource.</item>
+/// <item>The move restarts that instance, so its score vanishes.</item>
+/// <item>Without the score, the next schedule moves the resource back. Then the score returns.</item>
+/// </list>
+/// This class predicts the next schedule, and bans the moves that it would revert. See scenario
+/// <c>a-move-does-not-restart-the-instance-whose-score-it-needs</c>.
+/// </remarks>
 internal static class PromotionLoopGuard
 {
     /// <summary>
@@ -18,12 +26,16 @@ internal static class PromotionLoopGuard
     public static List<DynamicScore> FindBans(ClusterSchedule schedule, Func<PlanningInput, ClusterSchedule> compute)
     {
         var input = schedule.Input;
-        // Find the running instances with a promotion score that the schedule stops. If such an instance ends up
-        // promoted on the same node, it is being restarted. Keep one restarted resource per set of related resources.
-        var stopsOfScoredInstances =
-            Array.FindAll(schedule.Steps, step => step is { Resource: >= 0, Action: AgentAction.Stop }
-            && input[step.Resource, step.Node] is
-                { PromotionScore: not null, State: CopyState.Started or CopyState.Promoted });
+
+        // Find the steps that stop a running instance which has a promotion score.
+        var stopsOfScoredInstances = Array.FindAll(
+            schedule.Steps,
+            step => step is { Resource: >= 0, Action: AgentAction.Stop }
+                && input[step.Resource, step.Node] is
+                    { PromotionScore: not null, State: CopyState.Started or CopyState.Promoted });
+
+        // If such an instance ends up promoted on the same node, it is being restarted. A component is a set of
+        // resources that groups and constraints connect. Bans cover a whole component, so one clone of each suffices.
         var restartedResources = stopsOfScoredInstances
             .Where(
                 stop => schedule.GetFinalNodes(new ResourceRole(stop.Resource, IsPromoted: true)).Contains(stop.Node))
@@ -32,7 +44,7 @@ internal static class PromotionLoopGuard
             .ToList();
         if (restartedResources.Count == 0) return [];
 
-        // Predict the next schedule, which will lack those scores. In a ban, member -1 means the whole group.
+        // Predict the next schedule, which will lack the scores of the stopped instances.
         var nextSchedule =
             compute(input.WithoutPromotionScores(stopsOfScoredInstances.Select(stop => (stop.Resource, stop.Node))));
         List<DynamicScore> bans = [];
@@ -41,6 +53,8 @@ internal static class PromotionLoopGuard
             var reason = new Reason(ReasonKind.Reconsidered, input.Model.Cluster.Resources[clone].Id);
             foreach (var group in input.Model.GroupsByComponent[input.Model.ComponentByResource[clone]])
             {
+                // Check where the group runs, and then where it is promoted. Member -1 bans the whole group, and
+                // Role.Unknown bans it in every role.
                 var startedRole = new ResourceRole(group.Members[0].Index);
                 if (FindNodesToBan(startedRole, schedule, nextSchedule) is { } unused)
                     bans.Add(

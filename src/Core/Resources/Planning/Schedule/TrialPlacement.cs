@@ -39,7 +39,8 @@ internal sealed class TrialPlacement
     {
         var (role, node, isAdded) = change;
         _nodesByRole[role.Index] = isAdded ? this[role] + node : this[role] - node;
-        if (GetUtilization(role) is not [_, ..] utilization) return;
+        var utilization = GetUtilization(role);
+        if (utilization is not [_, ..]) return;
         if (isAdded) _consumers[node.Index].Add(role.Resource);
         else _consumers[node.Index].Remove(role.Resource);
         var free = _freeCapacity[node.Index];
@@ -52,8 +53,13 @@ internal sealed class TrialPlacement
     /// <summary>
     /// Returns the name of a capacity that the role uses and that is overcommitted on the node, or null if it fits.
     /// </summary>
-    public string? FindShortage(ResourceRole role, NodeId node) => GetUtilization(role)
-        .FirstOrDefault(need => need.Value > 0 && _freeCapacity[node.Index].GetValueOrDefault(need.Key) < 0).Key;
+    public string? FindShortage(ResourceRole role, NodeId node)
+    {
+        foreach (var (name, amount) in GetUtilization(role))
+            if (amount > 0 && _freeCapacity[node.Index].GetValueOrDefault(name) < 0)
+                return name;
+        return null;
+    }
 
     /// <summary>
     /// Returns the lowest resource index, starting at <paramref name="startIndex"/>, that uses capacity on the node;
@@ -68,6 +74,10 @@ internal sealed class TrialPlacement
     public bool UsesCapacity(int resource, string capacityName) =>
         _cluster.Resources[resource].Utilization.Any(need => need.Key == capacityName && need.Value > 0);
 
+    /// <summary>
+    /// Returns the capacities that the role uses, or none if placement ignores capacity. The promoted role uses none,
+    /// because its instance is already counted under the started role.
+    /// </summary>
     private IReadOnlyList<KeyValuePair<string, int>> GetUtilization(ResourceRole role) =>
         _countsCapacity && !role.IsPromoted ? _cluster.Resources[role.Resource].Utilization : [];
 }

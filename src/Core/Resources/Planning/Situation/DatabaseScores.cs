@@ -27,7 +27,8 @@ internal static class DatabaseScores
         var copyState = situation.Table[node, resource].State;
         if (copyState != ResourceState.Started)
         {
-            // The copy is the primary, or is changing its role. It keeps the primary's score unless it must step down.
+            // The copy is active but is no plain standby: it is promoted, or is being promoted or demoted. It keeps the
+            // primary's score unless it must step down.
             if (copyState != ResourceState.Promoting && MustStepDown(state.Record, node)) return Score.MinusInfinity;
             return Succession.PrimaryScore + GetDiskSpaceBonus(state, activeNodes, node, DiskRoom.Low);
         }
@@ -45,11 +46,14 @@ internal static class DatabaseScores
     }
 
     /// <summary>
-    /// Returns a bonus for copies with disk space while some copy has a full disk. So a primary that cannot write is
-    /// demoted only if a standby can take over. Otherwise it keeps serving reads, and stays available to the
-    /// administrator who frees space. The node gets the bonus only if it has at least <paramref name="requiredSpace"/>:
-    /// low space is enough for the primary to stay, but a standby needs enough space to take over.
+    /// Returns a score bonus for a copy that has disk space while some copy has a full disk; otherwise zero. The bonus
+    /// makes a standby with space replace a full primary. If no standby has space, nobody gets the bonus, so the full
+    /// primary stays: it serves reads, and lets the administrator free space.
     /// </summary>
+    /// <remarks>
+    /// The copy needs at least <paramref name="requiredSpace"/>. That is <c>Low</c> for the primary to stay, and
+    /// <c>Enough</c> for a standby to take over.
+    /// </remarks>
     private static int GetDiskSpaceBonus(DatabaseState state, NodeSet activeNodes, NodeId node, DiskRoom requiredSpace)
     {
         var isAnyFull = state.ReportsOf(activeNodes).Any(each => each.Copy.Room == DiskRoom.Full);

@@ -11,14 +11,14 @@ namespace Ocf.Resources;
 /// </summary>
 /// <remarks>
 /// Colocations between the instances would keep the limit too. But an instance that has lost its node would then push a
-/// later one off its node (scenario an-instance-without-room-does-not-displace-another).
+/// later one off its node (scenario <c>an-instance-without-room-does-not-displace-another</c>).
 /// </remarks>
 internal static class InstanceLimits
 {
     /// <summary>
-    /// Returns the members without room for the instance. If a node has too many, those with the lowest numbers stay.
-    /// <paramref name="admittedStarts"/> has the starts that are about to be ordered, which the situation does not show
-    /// yet.
+    /// Returns the members that have no room for the clone instance <paramref name="group"/>. If a node holds too many
+    /// instances, those with the lowest numbers keep their room. <paramref name="admittedStarts"/> lists the starts
+    /// that the coordinator is about to request, which <paramref name="situation"/> does not show yet.
     /// </summary>
     public static NodeSet GetFullNodes(
         ResourceGroup group, in Situation situation, List<(int Group, NodeId Node)>? admittedStarts = null)
@@ -56,20 +56,23 @@ internal static class InstanceLimits
     }
 
     /// <summary>
-    /// Returns whether a colocation's dependent influences where its primary is placed, or null for the default. An
-    /// instance never does. Otherwise it would keep pulling its primary away from each node that other instances have
-    /// filled (scenario instances-do-not-chase-the-resource-that-they-run-with).
+    /// Returns whether the placement of a colocation's primary (the resource that is followed) considers the
+    /// preferences of its dependent (the resource that follows). Returns null to leave that to the scheduler's default.
     /// </summary>
-    public static bool? GetInfluence(ColocationConstraint colocation, ClusterConfiguration configuration) =>
-        configuration.Groups[configuration.FindGroupWith(colocation.Dependent)] switch
-        {
-            { Instance: not null } => false,
-            var group => colocation.Influence ?? (group.IsCritical(colocation.Dependent) ? null : false),
-        };
+    public static bool? GetInfluence(ColocationConstraint colocation, ClusterConfiguration configuration)
+    {
+        var dependentGroup = configuration.Groups[configuration.FindGroupWith(colocation.Dependent)];
+        // A clone instance never has influence. It would keep pulling its primary away from each node that other
+        // instances have filled (scenario instances-do-not-chase-the-resource-that-they-run-with).
+        if (dependentGroup is { Instance: not null }) return false;
+        if (colocation.Influence is { } configuredInfluence) return configuredInfluence;
+        // Unless the colocation says otherwise, a dependent that is not critical has no influence.
+        return dependentGroup.IsCritical(colocation.Dependent) ? null : false;
+    }
 
     /// <summary>
-    /// Returns the orders between the instances of <c>ordered</c> clones. They are optional, because no instance needs
-    /// another.
+    /// Returns the order constraints between the instances of <c>ordered</c> clones. The constraints are optional,
+    /// because no instance needs another.
     /// </summary>
     public static IEnumerable<OrderConstraint> CreateInstanceOrders(IReadOnlyList<ResourceGroup> groups) =>
         from later in groups
@@ -87,7 +90,7 @@ internal static class InstanceLimits
             RequireAll: true,
             Sets: []);
 
-    /// <summary>Whether something of the instance is on the node, or has been ordered there.</summary>
+    /// <summary>Whether any resource of the instance is active on the node, or is being started there.</summary>
     private static bool OccupiesNode(NodeId node, ResourceGroup group, in Situation situation)
     {
         Invariant.That(group.Instance is not null);

@@ -104,10 +104,14 @@ public readonly record struct Obstacle(ObstacleKind Kind, int Resource, NodeSet 
     /// <summary>Returns a sentence for operators, which includes the remedy if there is one.</summary>
     public string Describe(ClusterConfiguration configuration)
     {
-        // The sentences name what an operator has to fix, and the nodes that are waited for.
-        Invariant.That(Resource >= 0 || Kind is not (ObstacleKind.Invalid or ObstacleKind.StopFailed
-            or ObstacleKind.Blocked or ObstacleKind.KeptDown));
-        Invariant.That(!Nodes.IsEmpty || !IsPassing || Kind == ObstacleKind.WaitsForFencingState);
+        // Check that the obstacle has the values that its sentence needs: the resource that an operator has to fix, or
+        // the nodes that are waited for.
+        var needsResource =
+            Kind is ObstacleKind.Invalid or ObstacleKind.StopFailed or ObstacleKind.Blocked or ObstacleKind.KeptDown;
+        var needsNodes = IsPassing && Kind != ObstacleKind.WaitsForFencingState;
+        Invariant.That(Resource >= 0 || !needsResource);
+        Invariant.That(!Nodes.IsEmpty || !needsNodes);
+
         var resourceName = Resource >= 0 ? configuration.Resources[Resource].Id : "it";
         var nodeNames = string.Join(", ", Nodes.Select(configuration.NameOf));
         var cleanupAdvice = $"run 'ocf resource cleanup {resourceName}'";
@@ -157,7 +161,7 @@ public readonly record struct Obstacle(ObstacleKind Kind, int Resource, NodeSet 
             _ =>
                 $"{resourceName} could not be stopped on {nodeNames} ({Detail}) and fencing "
                 + $"{DescribeWhyNoFencing(configuration)}: "
-                    + $"stop it by hand, then {cleanupAdvice}",
+                + $"stop it by hand, then {cleanupAdvice}",
         };
     }
 

@@ -4,7 +4,10 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Resources;
 
-/// <summary>Restricts a group to one node, or to none, because of a past event.</summary>
+/// <summary>
+/// Restricts a resource group to one node, or to none, because of a past event. The coordinator's planner writes these
+/// locks to the replicated state, so that a later coordinator obeys them too.
+/// </summary>
 /// <param name="Group">The index of the group.</param>
 /// <param name="Node">
 /// The node that left while it ran the group (<c>shutdown-lock</c>); null if the group was found running twice
@@ -33,8 +36,12 @@ public sealed record PlacementLock(int Group, NodeId? Node)
         if (!MayApplyTo(group, properties) || !situation.IsManaged[group.Index]) return null;
         var existingLock = situation.LockOn(group);
         if (group.MultipleActive == MultipleActivePolicy.StopOnly && !situation.RunsTwiceOn(group).IsEmpty)
-            // The group needs a lock without a node, unless it has one already.
-            return existingLock is { Node: null } ? null : new PlacementLock(group.Index, Node: null);
+        {
+            // The group runs twice, so it must stay stopped everywhere. A lock without a node does that.
+            var isLockedEverywhere = existingLock is { Node: null };
+            return isLockedEverywhere ? null : new PlacementLock(group.Index, Node: null);
+        }
+
         // A shutdown lock is needed only while the group runs on a single node that is leaving.
         var running = situation.Table.RunningOn(group.Members[0].Index);
         var isOnLeavingNode = running.Count == 1 && situation.Leaving.Contains(running);
@@ -49,12 +56,14 @@ public sealed record PlacementLock(int Group, NodeId? Node)
     /// </summary>
     private static bool FollowsPrimary(ResourceGroup group, ClusterConfiguration cluster)
     {
+        // A breadth-first search along the mandatory colocations, from each dependent resource to its target. In a
+        // colocation, "Primary" is that target, whatever its role.
         var reachedGroups = new List<int> { group.Index };
         for (var i = 0; i < reachedGroups.Count; i++)
             foreach (var colocation in cluster.Colocations)
             {
-                if (colocation.Score < Score.Infinity || !cluster.Groups[reachedGroups[i]].Has(colocation.Dependent))
-                    continue;
+                var isMandatory = colocation.Score >= Score.Infinity;
+                if (!isMandatory || !cluster.Groups[reachedGroups[i]].Has(colocation.Dependent)) continue;
                 if (colocation.PrimaryRole == Role.Promoted) return true;
                 var primaryGroup = cluster.FindGroupWith(colocation.Primary);
                 if (primaryGroup >= 0 && !reachedGroups.Contains(primaryGroup)) reachedGroups.Add(primaryGroup);
@@ -76,12 +85,12 @@ public sealed record PlacementLock(int Group, NodeId? Node)
     }
 
     /// <summary>
-    /// Whether waiting for a lock would block a leave. No lock can be written while the log has no leader, and a node
-    /// must still be able to leave.
+    /// Whether waiting for a lock would keep a node from leaving the cluster. No lock can be written while the
+    /// replicated state has no leader, and a leaving node must still be able to stop the group.
     /// </summary>
     private static bool WouldBlockLeave(ResourceGroup group, in Situation situation)
     {
-        // A stale state has not caught up in time, as happens while the log has no leader.
+        // The replicated state is stale if it has not caught up in time, as happens while it has no leader.
         if (!situation.IsStale) return false;
         var stoppedNodes = situation.Table.In(group.Members[0].Index, ResourceState.Stopped);
         var leavingNodesWithGroup = situation.Leaving - stoppedNodes;

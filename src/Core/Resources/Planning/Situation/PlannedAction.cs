@@ -3,7 +3,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>An action to be ordered now. What must come after it is planned when it has ended.</summary>
+/// <summary>
+/// An agent action that the coordinator should request now. Actions that depend on it are planned only after it has
+/// ended.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct PlannedAction(int Resource, NodeId Node, AgentAction Action)
 {
@@ -32,7 +35,9 @@ public sealed record PendingAction(long ActionId, NodeId Node, AgentAction Actio
     /// <summary>For an <see cref="AgentAction.Notify"/>, the notification about the clone's other instances.</summary>
     public PeerNews? News { get; init; }
 
-    /// <summary>How often the action was sent, not counting sends that this node's disk has held back.</summary>
+    /// <summary>
+    /// How many times the request was sent. Sends that were held back to wait for this node's disk do not count.
+    /// </summary>
     public int Copies { get; init; }
 
     /// <summary>See <see cref="PlannedAction.Peer"/>.</summary>

@@ -6,13 +6,13 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Preserves the stop order of the previous configuration until the cluster has settled after a change (paper 4.7).
-/// The change may have removed an order constraint under which the running instances were started. If both a resource
-/// and its dependent under that constraint have to stop, the dependent still stops first. A step waits only for a stop
-/// that is under way or due now, so this cannot conflict with the current orders.
+/// Suppose that <c>web</c> was started after <c>db</c> under an order constraint, and the change removes the
+/// constraint. If both now have to stop, the dependent <c>web</c> still stops first. An action waits only for a stop
+/// that is under way or due now, so the wait cannot conflict with the current constraints.
 /// </summary>
 internal sealed class PreviousOrder(ClusterConfiguration previous, ClusterConfiguration current)
 {
-    /// <summary>Carries the order of the last settled configuration over to a further change.</summary>
+    /// <summary>Returns an instance for a further change, which still preserves the same previous order.</summary>
     public PreviousOrder WithConfiguration(ClusterConfiguration next) => new(previous, next);
 
     /// <summary>Removes the stops and demotions whose previous dependents are still stopping.</summary>
@@ -23,9 +23,10 @@ internal sealed class PreviousOrder(ClusterConfiguration previous, ClusterConfig
         var dueStops = dueActions.FindAll(IsStopOrDemote);
         if (dueStops.Count == 0) return;
         var stoppingResources = new SortedSet<int>(dueStops.Select(step => step.Resource));
-        // Orders of different roles can make two resources depend on each other. Then neither waits for the other.
-        if (dueStops.TrueForAll(step => GetPreviousDependents(step).Any(stoppingResources.Contains)))
-            stoppingResources.Clear();
+        // Constraints on different roles can make two resources depend on each other. If every due stop would wait for
+        // another due stop, none could ever begin. In that case wait only for stops that are already under way.
+        var isDeadlocked = dueStops.TrueForAll(step => GetPreviousDependents(step).Any(stoppingResources.Contains));
+        if (isDeadlocked) stoppingResources.Clear();
         dueActions.RemoveAll(
             step => IsStopOrDemote(step) && GetPreviousDependents(step)
                 .Any(dependent => stoppingResources.Contains(dependent) || isStopping(dependent)));
@@ -34,8 +35,8 @@ internal sealed class PreviousOrder(ClusterConfiguration previous, ClusterConfig
     private static bool IsStopOrDemote(PlannedAction step) => step.Action is AgentAction.Stop or AgentAction.Demote;
 
     /// <summary>
-    /// The configured resources that must stop before the step by the previous configuration, but not by the current
-    /// one.
+    /// Returns the resources that depended on the action's resource in the previous configuration, and no longer do.
+    /// The results are indexes in the current configuration, and omit resources that were deleted.
     /// </summary>
     private IEnumerable<int> GetPreviousDependents(PlannedAction step)
     {

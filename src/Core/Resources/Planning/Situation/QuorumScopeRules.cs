@@ -5,10 +5,14 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Applies <c>quorum-scope</c> on the coordinator (paper 4.2.4). A partition with only a zone's quorum has no
-/// coordinator. Such a partition cannot know which bans the cluster has committed meanwhile, so it only keeps running
-/// what already runs (<see cref="AutonomousStopPolicy"/>).
+/// Applies the option <c>quorum-scope</c>, which ties a resource group to a zone: the group runs only on that zone's
+/// nodes, and only while the zone has quorum (paper 4.2.4).
 /// </summary>
+/// <remarks>
+/// These rules run on the coordinator, which exists only where the whole cluster has quorum. That is why they pass
+/// <c>hasClusterQuorum: true</c>. A partition with only a zone's quorum follows <see cref="AutonomousStopPolicy"/>
+/// instead: it cannot know which bans the cluster has committed meanwhile, so it only keeps what already runs.
+/// </remarks>
 internal static class QuorumScopeRules
 {
     /// <summary>
@@ -17,6 +21,7 @@ internal static class QuorumScopeRules
     public static bool AllowsStep(in PlannedAction step, ResourceGroup group, in Situation situation)
     {
         if (!group.IsScoped) return true;
+        // Expect prepares the target of a live migration. MigrateTo runs on the source, and its Peer is the target.
         var activates =
             step.Action is AgentAction.Start or AgentAction.Promote or AgentAction.Expect or AgentAction.MigrateTo;
         if (!activates) return true;
@@ -44,6 +49,7 @@ internal static class QuorumScopeRules
     public static NodeSet GetNodesOutsideScope(ResourceGroup group, ClusterConfiguration cluster) =>
         group.IsScoped ? cluster.AllNodes - ZoneQuorum.GetOrCreate(cluster).NodesIn(group.QuorumScope) : NodeSet.Empty;
 
+    /// <summary>Explains that the group cannot run because its zone lacks quorum, and names the absent nodes.</summary>
     public static Obstacle CreateObstacle(ResourceGroup group, in Situation situation) => Obstacle.Of(
         ObstacleKind.NoZoneQuorum,
         ZoneQuorum.GetOrCreate(situation.Configuration).NodesIn(group.QuorumScope) - situation.Members,

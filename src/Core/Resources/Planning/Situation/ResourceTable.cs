@@ -74,9 +74,10 @@ public sealed class ResourceTable
 
     /// <summary>
     /// Handles a resource that is no clone and yet runs on several nodes, because one node was fenced from its storage
-    /// and the resource was started again elsewhere. Marks the instance on the fenced node as failed, so that only that
-    /// instance is stopped. The newer instance, its successor, keeps running (scenario
-    /// <c>a-fenced-copy-does-not-stop-its-successor</c>).
+    /// Handles a resource that is not a clone and yet runs on several nodes. For example, n1 was fenced from its
+    /// storage, the resource was started again on n2, and n1 has rejoined with its old instance still running. This
+    /// method marks the instance on n1 as failed, so that only that instance is stopped. Its successor on n2 keeps
+    /// running (scenario <c>a-fenced-copy-does-not-stop-its-successor</c>).
     /// <paramref name="suspected"/> has the members that may have been fenced (<see cref="FencedMembers.Suspected"/>).
     /// </summary>
     internal void FailFencedCopies(int resource, NodeSet suspected)
@@ -135,17 +136,22 @@ public sealed class ResourceTable
         var previousDemand = statuses[resource].Demands;
         Invariant.That(previousState == ResourceState.Unknown || In(resource, previousState).Contains(node));
         // Before its first report a node is in no set, and so was not counted, although its state reads as Unknown.
-        if (In(resource, previousState).Contains(node)) _reportCountByState[(int)previousState]--;
+        var wasCounted = In(resource, previousState).Contains(node);
+        if (wasCounted) _reportCountByState[(int)previousState]--;
         _reportCountByState[(int)status.State]++;
+
+        // Move the node from the sets of its previous report to those of the new one.
         _inState[resource * StateCount + (int)previousState] -= node;
         _inState[resource * StateCount + (int)status.State] += node;
         _changing[resource] = SetMembership(_changing[resource], node, status.State.IsChanging());
         _demanding[resource * OnFailCount + (int)previousDemand] -= node;
         _demanding[resource * OnFailCount + (int)status.Demands] += node;
+
         var threshold = _resources[resource].MigrationThreshold;
         var hasReachedThreshold = threshold > 0 && status.FailCount >= threshold;
         _banned[resource] =
             SetMembership(_banned[resource], node, hasReachedThreshold || status.Ban != ResourceBan.None);
+        // A ban on all nodes is how a report says that the resource's configuration is invalid.
         _invalid[resource] = SetMembership(_invalid[resource], node, status.Ban == ResourceBan.Everywhere);
         Invariant.That(_banned[resource].Contains(_invalid[resource]));
         // Any response more severe than a restart implies a recorded failure.

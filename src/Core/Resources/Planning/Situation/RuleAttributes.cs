@@ -16,7 +16,8 @@ internal sealed class RuleAttributes
     private readonly ClusterConfiguration _configuration;
     private readonly SortedSet<string> _referencedNames = new(StringComparer.Ordinal);
 
-    // By node, then by scope and name. Permanent attributes come first, and win if both scopes have the name.
+    // By node, then by scope and name. The scope Permanent sorts before Transient, so its value wins if both have the
+    // same name.
     private readonly SortedDictionary<(string Scope, string Name), string>?[] _attributesByNode;
 
     public RuleAttributes(ClusterConfiguration configuration)
@@ -33,13 +34,18 @@ internal sealed class RuleAttributes
         ByNode = [.. _attributesByNode.Select(ListAttributes)];
     }
 
-    /// <summary>The attributes by node. Each change creates a new list.</summary>
+    /// <summary>
+    /// The attributes by node index. A name can occur several times, and readers use its first value. Each change
+    /// creates a new list.
+    /// </summary>
     public IReadOnlyList<IReadOnlyList<(string Name, string Value)>> ByNode { get; private set; }
 
     /// <summary>Applies a change of attributes. Returns true if one that rules read may have changed.</summary>
     public bool Apply(AttributesChanged changed)
     {
         var hasChanged = false;
+
+        // A whole change lists all attributes, and so replaces the known ones.
         if (changed.IsWhole)
         {
             hasChanged = Array.Exists(_attributesByNode, facts => facts is { Count: > 0 });
@@ -67,7 +73,8 @@ internal sealed class RuleAttributes
     }
 
     /// <summary>
-    /// Lists a node's attributes. The first value of a name wins, so those of the cluster file act as defaults.
+    /// Lists a node's attributes: first those set at run time, and then those of the cluster file. The first value of a
+    /// name wins, so the cluster file's values act as defaults.
     /// </summary>
     private (string, string)[] ListAttributes(
         SortedDictionary<(string Scope, string Name), string>? attributes, int node) =>
@@ -77,6 +84,7 @@ internal sealed class RuleAttributes
             select (each.Key, each.Value),
     ];
 
+    /// <summary>Whether a constraint reads the attribute, or the node health strategy does.</summary>
     private bool IsReferenced(string name) => _referencedNames.Contains(name)
         || (_configuration.Properties.NodeHealthStrategy != NodeHealthStrategy.None
             && name.StartsWith(HealthPrefix, StringComparison.Ordinal));

@@ -11,9 +11,9 @@ namespace Ocf.Resources;
 /// gives the same plan.
 /// </summary>
 /// <remarks>
-/// This folder holds the planner's input, and the small values in its output. A <c>Situation</c> contains the
-/// <c>ResourceTable</c> of reports, and facts such as each <c>Orphan</c> and <c>PlacementLock</c>. A plan answers with
-/// a <c>PlannedAction</c> for each step, and an <c>Obstacle</c> for a group that cannot run.
+/// The planner is the part of the coordinator that decides what to start, stop and fence. Each member sends the
+/// coordinator reports of the state of its resources, which <see cref="Table"/> holds. A list that is described as
+/// "by group", "by resource" or "by node" is indexed by the position of that item in the configuration.
 /// <para>
 /// <see cref="Members"/> are the nodes of the view, whereas <c>group.Members</c> are the resources of a group.
 /// </para>
@@ -189,11 +189,13 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
         get
         {
             var nodes = NodeSet.Empty;
+            // Demanding returns the nodes on which the resource has a failure that calls for the given recovery.
             for (var i = 0; i < Configuration.Resources.Count; i++) nodes |= Table.Demanding(i, OnFail.Standby);
             return nodes & Members;
         }
     }
 
+    /// <summary>Returns how many resources of the group come before the first disabled one.</summary>
     internal int GetEnabledMemberCount(ResourceGroup group) =>
         EnabledMemberCounts?[group.Index] ?? group.StartedMembers;
 
@@ -264,6 +266,7 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     {
         Invariant.That(Reported.Contains(Members)); // A failure that is not known yet would be overlooked.
         var nodes = NodeSet.Empty;
+        // Demanding returns the nodes on which the resource has a failure that calls for the given recovery.
         for (var i = 0; i < group.Members.Count; i++) nodes |= Table.Demanding(group.Members[i].Index, OnFail.Stop);
         return nodes & Members;
     }
@@ -272,8 +275,12 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// Returns the action in progress for the resource on the node, whether sent by the coordinator or begun by the
     /// node itself; null if there is none.
     /// </summary>
-    public AgentAction? UnderWay(int resource, NodeId node) => Table[node, resource].State.UnderWay()
-        ?? (IsPending(resource, node) ? Pending[resource * Configuration.Nodes.Count + node.Index]?.Action : null);
+    public AgentAction? UnderWay(int resource, NodeId node)
+    {
+        if (Table[node, resource].State.UnderWay() is { } reportedAction) return reportedAction;
+        if (!IsPending(resource, node)) return null;
+        return Pending[resource * Configuration.Nodes.Count + node.Index]?.Action;
+    }
 
     /// <summary>The members that have yet to reload changed parameters, or to find that they cannot.</summary>
     internal NodeSet GetReloadingNodes(ResourceGroup group, int resource)
@@ -301,7 +308,7 @@ internal enum StateFreshness
     /// <summary>The copy is up to date.</summary>
     Current,
 
-    /// <summary>The copy may be outdated, and is expected to catch up: nothing is ordered.</summary>
+    /// <summary>The copy may be outdated, and is expected to catch up. No action is ordered meanwhile.</summary>
     Awaited,
 
     /// <summary>The copy has not caught up in time: see <see cref="StaleStatePolicy"/>.</summary>

@@ -13,8 +13,9 @@ internal enum QuorumPolicy
 }
 
 /// <summary>
-/// The cluster-wide options, under Pacemaker's names. An Ocf cluster sets only some of them. The others have defaults
-/// that turn the feature off in the planner, because the manager handles it; fencing is an example.
+/// The cluster-wide options that the planner reads. They correspond to Pacemaker's cluster properties, and a Pacemaker
+/// configuration may set any of them. An Ocf cluster sets only some. For example, it leaves fencing off here, because
+/// Ocf's resource manager handles fencing outside the planner.
 /// </summary>
 internal sealed record ClusterOptions
 {
@@ -30,6 +31,7 @@ internal sealed record ClusterOptions
 
     public bool ConcurrentFencing { get; init; }
 
+    /// <summary>Whether nodes that have not been seen since the cluster started are fenced.</summary>
     public bool StartupFencing { get; init; } = true;
 
     public bool StartupProbes { get; init; } = true;
@@ -41,13 +43,16 @@ internal sealed record ClusterOptions
 
     public bool StopAll { get; init; }
 
+    /// <summary>Whether the resources of a cleanly shut down node wait for its return, instead of moving.</summary>
     public bool ShutdownLock { get; init; }
 
     /// <summary>How long a shutdown lock lasts, in seconds; zero for no limit.</summary>
     public long ShutdownLockLimit { get; init; }
 
+    /// <summary>Whether resources that run, but are no longer configured, are stopped.</summary>
     public bool StopOrphans { get; init; } = true;
 
+    /// <summary>Whether recurring actions that are no longer configured are cancelled.</summary>
     public bool StopOrphanActions { get; init; } = true;
 
     public PlacementStrategy PlacementStrategy { get; init; }
@@ -63,6 +68,6 @@ internal sealed record ClusterOptions
 
     public QuorumPolicy QuorumPolicy { get; init; }
 
-    /// <summary>Defaults of resources that older CIBs have among their properties.</summary>
+    /// <summary>Default meta attributes of resources, which older CIBs list among the cluster properties.</summary>
     public IReadOnlyList<KeyValuePair<string, string>> ResourceDefaults { get; init; } = [];
 }
