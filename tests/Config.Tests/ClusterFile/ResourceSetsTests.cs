@@ -56,7 +56,7 @@ public sealed class ResourceSetsTests
     {
         var before = Text.Replace("disks then vm", "stop system or stop data then mail");
         var after = new DeleteResource(deleted).Change(before, out _);
-        Assert.Contains($"order: {remaining}", after);
+        Assert.Contains($"order: \"{remaining}\"", after);
     }
 
     [Fact]
