@@ -100,6 +100,7 @@ internal sealed class GroundTruth
     {
         get
         {
+            var quorums = _world.Exemptions.Quorums;
             var replicaLag = _world.Exemptions.ReplicaLag;
             var cluster = _world.Configuration;
             if (quorums.WasFoundedAgain || quorums.HasLostWriteQuorum(cluster)) return true;
