@@ -19,7 +19,9 @@ steps:
   - {at: 2s, power-off: n1}
 
 expect:
-  invariants: [operators-answered]
+  invariants: [default, operators-answered]
+  eventually:
+    - {id: forms, that: "quorate(n1) and quorate(n2)", within: 2s}
   always:
     - {id: not-fenced, that: "fence_attempts(n1) == 0"}
   sometimes:

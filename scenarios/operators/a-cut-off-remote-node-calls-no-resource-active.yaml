@@ -19,6 +19,10 @@ steps:
   - {at: 2s, disk: {node: x1, how: replaced, takes: 2s}}
 
 expect:
-  invariants: [true-conditions]
+  invariants: [default, true-conditions]
+  always:
+    - {id: member-stays, that: "powered(n1)"}
+  eventually:
+    - {id: forms, that: "quorate(n1)", within: 10s}
   sometimes:
     - {id: cut, that: "fenced(x1) and up(x1)"}

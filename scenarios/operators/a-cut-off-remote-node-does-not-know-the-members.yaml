@@ -9,12 +9,16 @@ limit: 30s
 cluster:
   nodes: {n1: {}, n2: {}, x1: {remote: true}}
   timing: {consensus: 20s}
-  properties: {fencing-enabled: false}
+  fencing: [{id: pdu, agent: "sim:power-switch"}]
 
 steps:
   - {at: 5s, partition: [[n1], [n2], [x1]]}
 
 expect:
-  invariants: [true-conditions]
+  invariants: [default, true-conditions]
+  always:
+    - {id: keeps-power, that: "powered(x1)"}
+  eventually:
+    - {id: attaches, that: "quorate(x1)", within: 5s}
   sometimes:
     - {id: outdated, that: "quorate(x1) and not quorate(n1) and not quorate(n2)"}

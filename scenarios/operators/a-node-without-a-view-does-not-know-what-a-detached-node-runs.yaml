@@ -19,6 +19,10 @@ steps:
   - {at: 2s, partition: [[n1], [x1], [x2]]}
 
 expect:
-  invariants: [true-conditions]
+  invariants: [default, true-conditions]
+  always:
+    - {id: keeps-power, that: "powered(x1)"}
+  eventually:
+    - {id: forms, that: "quorate(n1)", within: 10s}
   sometimes:
     - {id: taken-over, that: "fenced(x1) and up(x2)"}
