@@ -27,9 +27,10 @@ internal sealed class BandChart(long start, long end)
     }
 
     /// <summary>How much to show before and after an outage of that length.</summary>
-    public static long MarginOf(long length) => Math.Max(length / 4, TimeSpan.TicksPerSecond);
+    public static long GetMargin(long length) => Math.Max(length / 4, TimeSpan.TicksPerSecond);
 
-    public static string Percent(double share) => (100 * share).ToString("0.##", CultureInfo.InvariantCulture) + "%";
+    public static string FormatPercent(double share) =>
+        (100 * share).ToString("0.##", CultureInfo.InvariantCulture) + "%";
 
     /// <summary>Adds a row of bands, unless none of them is visible.</summary>
     public void AddRow(string label, IEnumerable<Band> bands, bool isHeading = false)
@@ -42,8 +43,8 @@ internal sealed class BandChart(long start, long end)
             let right = Math.Min(band.Until, end)
             where right > left
             let text = WebUtility.HtmlEncode(band.Text)
-            select $"<foreignObject x=\"{Percent((left - start) / width)}\" "
-                + $"width=\"{Percent((right - left) / width)}\" height=\"100%\">"
+            select $"<foreignObject x=\"{FormatPercent((left - start) / width)}\" "
+                + $"width=\"{FormatPercent((right - left) / width)}\" height=\"100%\">"
                 + $"<i class=\"{band.Style}\" title=\"{text}\">{text}</i></foreignObject>");
         var tag = isHeading ? "b" : "span";
         if (markup != "") _rows.AppendLine($"<{tag}>{WebUtility.HtmlEncode(label)}</{tag}><svg>{markup}</svg>");

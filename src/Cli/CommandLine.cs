@@ -68,11 +68,11 @@ internal static class CommandLine
         ("completion", terminal => CompletionCommand.Create(terminal, () => BuildTree(terminal))),
     ];
 
-    /// <param name="only">
+    /// <param name="onlyCommandName">
     /// The one command to build, because building all takes longer than most commands run. If no command has that name,
     /// all are built.
     /// </param>
-    public static Command BuildTree(Terminal terminal, string? only = null)
+    public static Command BuildTree(Terminal terminal, string? onlyCommandName = null)
     {
         var root = new Command("ocf", "High availability, in a simulator and on real nodes")
         {
@@ -81,7 +81,7 @@ internal static class CommandLine
             Debug,
             NoColor,
         };
-        var matching = Array.FindAll(Commands, each => each.Name == only);
+        var matching = Array.FindAll(Commands, each => each.Name == onlyCommandName);
         foreach (var (_, create) in matching is [] ? Commands : matching) root.Add(create(terminal));
         DryRunOptions.AddTo(root);
         return root;
@@ -236,7 +236,7 @@ internal static class CommandLine
                 terminal.Error.WriteLine($"ocf: {CollapseWhitespace(error.Message)}");
         }
 
-        terminal.Error.WriteLine($"Try '{PathOf(command)} --help'.");
+        terminal.Error.WriteLine($"Try '{FormatCommandPath(command)} --help'.");
         return ExitCode.Usage;
     }
 
@@ -244,7 +244,7 @@ internal static class CommandLine
     private static string DescribeUnknownWord(CommandResult command, string word)
     {
         var isOption = word.StartsWith('-');
-        var suggestion = isOption ? Spelling.NearestOption(command, word) : NearestCommand(command, word);
+        var suggestion = isOption ? Spelling.NearestOption(command, word) : SuggestCommand(command, word);
         var kind = "argument";
         if (isOption) kind = "option";
         else if (command.Command.Subcommands.Any()) kind = "command";
@@ -255,11 +255,11 @@ internal static class CommandLine
         if (suggestion is not null) hint = $"; did you mean '{suggestion}'?";
         else if (kind == "argument" && missingOption is not null)
             hint = $"; did you mean '{missingOption.Name} {word}'?";
-        return $"ocf: there is no {kind} '{word}' for '{PathOf(command)}'{hint}";
+        return $"ocf: there is no {kind} '{word}' for '{FormatCommandPath(command)}'{hint}";
     }
 
-    private static string? NearestCommand(CommandResult command, string word) =>
-        FindPcsEquivalent(PathOf(command), word)
+    private static string? SuggestCommand(CommandResult command, string word) =>
+        FindPcsEquivalent(FormatCommandPath(command), word)
         ?? Spelling.Nearest(word, command.Command.Subcommands.Select(inner => inner.Name));
 
     /// <summary>Maps a <c>pcs</c> command to its equivalent in Ocf, for use as a hint.</summary>
@@ -282,8 +282,10 @@ internal static class CommandLine
         _ => null,
     };
 
-    private static string PathOf(CommandResult command) =>
-        command.Parent is CommandResult outer ? $"{PathOf(outer)} {command.Command.Name}" : command.Command.Name;
+    private static string FormatCommandPath(CommandResult command) =>
+        command.Parent is CommandResult outer
+            ? $"{FormatCommandPath(outer)} {command.Command.Name}"
+            : command.Command.Name;
 
     private static string CollapseWhitespace(string text) =>
         string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));

@@ -54,7 +54,7 @@ public sealed class Cluster : ICluster, INodeLink
     public ClusterTickets Tickets => field ??= new ClusterTickets(this);
 
     /// <inheritdoc cref="INodeLink.Time"/>
-    internal TimeProvider Time { get; init; } = LeaseClock.OfMachine;
+    internal TimeProvider Time { get; init; } = LeaseClock.ForThisMachine;
 
     /// <summary>Decodes the node's answers. Null means the codec that knows the messages of all components.</summary>
     internal Ocf.Hosting.Codec? Codec { get; init; }

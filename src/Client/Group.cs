@@ -66,7 +66,7 @@ public sealed class Group : IGroup
     }
 
     /// <summary>This client as the others see it; null before its first event, and if it only listens.</summary>
-    public GroupMember? Own => _reader.Own;
+    public GroupMember? Own => _reader.OwnMember;
 
     /// <summary>
     /// Whether the group has quorum, as the node last reported. False before the first report, and if the group has no

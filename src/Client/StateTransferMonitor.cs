@@ -2,9 +2,9 @@ namespace Ocf.Client;
 
 /// <summary>
 /// Limits how long a new member waits for its group's state, and how much it buffers meanwhile. When a limit is
-/// exceeded, <paramref name="giveUp"/> is called with the error message, on any thread.
+/// exceeded, <paramref name="onLimitExceeded"/> is called with the error message, on any thread.
 /// </summary>
-internal sealed class StateTransferMonitor(GroupReader reader, GroupOptions options, Action<string> giveUp)
+internal sealed class StateTransferMonitor(GroupReader reader, GroupOptions options, Action<string> onLimitExceeded)
     : IDisposable
 {
     // Null unless the member is waiting. Each step of the transfer starts a new timer.
@@ -26,12 +26,12 @@ internal sealed class StateTransferMonitor(GroupReader reader, GroupOptions opti
     {
         if (!reader.IsAwaitingState) return;
         if (reader.BacklogBytes > options.StateBacklog)
-            giveUp(
+            onLimitExceeded(
                 DescribeFailure($"before more than {options.StateBacklog} bytes of events have waited (StateBacklog)"));
         if (_timer is not null) return;
         var timeoutMessage = DescribeFailure($"for {options.StateTimeout.TotalSeconds:0.###} s (StateTimeout)");
         _timer = options.Time.CreateTimer(
-            message => giveUp($"{message}"), timeoutMessage, options.StateTimeout, Timeout.InfiniteTimeSpan);
+            message => onLimitExceeded($"{message}"), timeoutMessage, options.StateTimeout, Timeout.InfiniteTimeSpan);
     }
 
     public void Dispose() => StopTimer();

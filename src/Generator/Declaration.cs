@@ -52,8 +52,8 @@ internal sealed record Field(
     public string LocalName => char.ToLowerInvariant(Name[0]) + Name.Substring(1) + "Value";
 
     /// <summary>Returns the protobuf key of this field, which is its number and a wire type, as a C# literal.</summary>
-    public string KeyOf(int wireType) => $"{Number << 3 | wireType}u";
+    public string FormatKey(int wireType) => $"{Number << 3 | wireType}u";
 
     /// <summary>The key with which the field is written. A packed list has wire type 2, length-delimited.</summary>
-    public string Key => KeyOf(IsPackedList ? 2 : Form.WireType);
+    public string Key => FormatKey(IsPackedList ? 2 : Form.WireType);
 }

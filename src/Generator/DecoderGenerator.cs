@@ -75,7 +75,7 @@ internal static class DecoderGenerator
             AddCase(code, field.Key, ensureCapacity, "{", "var rest = reader.Enter();",
                 $"while (!reader.IsAtEnd) {readElement}",
                 "reader.Leave(rest);", "}");
-        AddCase(code, field.KeyOf(field.Form.WireType), ensureCapacity, "{", readElement, "}");
+        AddCase(code, field.FormatKey(field.Form.WireType), ensureCapacity, "{", readElement, "}");
     }
 
     private static void AddCase(Code code, string key, params string[] lines)

@@ -23,8 +23,10 @@ internal static class EncoderGenerator
         code.Line("}");
     }
 
-    /// <summary>Appends the code that encodes one field. <paramref name="value"/> is the C# expression for it.</summary>
-    private static void Add(Code code, Field field, string value)
+    /// <summary>
+    /// Appends the code that encodes one field. <paramref name="valueExpression"/> is the C# expression for it.
+    /// </summary>
+    private static void Add(Code code, Field field, string valueExpression)
     {
         switch (field.Cardinality)
         {
@@ -32,25 +34,25 @@ internal static class EncoderGenerator
                 // A list of numbers is packed: one key, followed by all the numbers.
                 code.Line("{").Line($"var list = writer.Begin({field.Key});")
                     .Line(
-                        $"for (var i = 0; i < {value}.Count; i++) "
-                        + $"writer.UInt({number.GetUnsignedExpression($"{value}[i]")});")
+                        $"for (var i = 0; i < {valueExpression}.Count; i++) "
+                        + $"writer.UInt({number.GetUnsignedExpression($"{valueExpression}[i]")});")
                     .Line("writer.End(list);").Line("}");
                 break;
             case Count.List:
                 // Any other list repeats the key for each element.
-                code.Line($"for (var i = 0; i < {value}.Count; i++)").Line("{")
-                    .Line(field.Form.WriteAlways(field.Key, $"{value}[i]")).Line("}");
+                code.Line($"for (var i = 0; i < {valueExpression}.Count; i++)").Line("{")
+                    .Line(field.Form.WriteAlways(field.Key, $"{valueExpression}[i]")).Line("}");
                 break;
             case Count.Optional:
-                code.Line($"if ({value} is {{ }} {field.LocalName})").Line("{")
+                code.Line($"if ({valueExpression} is {{ }} {field.LocalName})").Line("{")
                     .Line(field.Form.WriteAlways(field.Key, field.LocalName)).Line("}");
                 break;
             default:
                 // Write omits a value that is zero or empty. If the field has a declared default, the decoder would
                 // take the omission for that default, so such a field is always written.
                 code.Line(field.Default is null
-                    ? field.Form.Write(field.Key, value)
-                    : field.Form.WriteAlways(field.Key, value));
+                    ? field.Form.Write(field.Key, valueExpression)
+                    : field.Form.WriteAlways(field.Key, valueExpression));
                 break;
         }
     }

@@ -89,12 +89,12 @@ internal sealed class Caller
         lock (_transports)
         {
             _isAborted = true;
-            _transports.ForEach(Break);
+            _transports.ForEach(BreakTransport);
             _transports.Clear();
         }
     }
 
-    private static void Break(ITransport transport)
+    private static void BreakTransport(ITransport transport)
     {
         try
         {
@@ -113,7 +113,7 @@ internal sealed class Caller
         lock (_transports)
         {
             _transports.RemoveAll(each => each.Descriptor is { IsClosed: true });
-            if (_isAborted) Break(transport);
+            if (_isAborted) BreakTransport(transport);
             else _transports.Add(transport);
         }
 

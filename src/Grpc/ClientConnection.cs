@@ -22,7 +22,7 @@ namespace Ocf.Grpc;
 /// connection is closed when the node goes away.
 /// </remarks>
 /// <param name="remote">Null on a Unix socket, whose clients have the rights of the gateway.</param>
-internal sealed class ClientConnection(ClusterOptions options, ConnectionContext client, RemoteClient? remote)
+internal sealed class ClientConnection(ClusterOptions options, ConnectionContext grpcConnection, RemoteClient? remote)
 {
     /// <summary>
     /// The number of answers buffered for each call. A client that does not read them blocks only the calls of its own
@@ -33,7 +33,7 @@ internal sealed class ClientConnection(ClusterOptions options, ConnectionContext
     private readonly ConcurrentDictionary<ulong, Channel<ClientTold>> _answersByCall = new();
     private readonly SemaphoreSlim _sendLock = new(1);
     private readonly Caller _caller = new(options, remote);
-    private Connection? _node;
+    private Connection? _nodeConnection;
     private ulong _lastCallNumber;
 
     /// <summary>
@@ -43,20 +43,20 @@ internal sealed class ClientConnection(ClusterOptions options, ConnectionContext
     public async Task ServeAsync(ConnectionDelegate serve, TimeSpan timeout)
     {
         // The handlers of the gRPC calls find these objects among the features of their connection.
-        client.Features.Set(this);
-        client.Features.Set(_caller);
-        client.Features.Set(new ReadBarrier(this, options.RequestTimeout));
-        client.Transport = new WatchedTransport(client.Transport, timeout, Abort);
+        grpcConnection.Features.Set(this);
+        grpcConnection.Features.Set(_caller);
+        grpcConnection.Features.Set(new ReadBarrier(this, options.RequestTimeout));
+        grpcConnection.Transport = new WatchedTransport(grpcConnection.Transport, timeout, Abort);
         // Watches and locks never end by themselves, so a stopping gateway aborts calls instead of waiting.
-        await using var stopping = client.Features.GetRequiredFeature<IConnectionLifetimeNotificationFeature>()
+        await using var stopping = grpcConnection.Features.GetRequiredFeature<IConnectionLifetimeNotificationFeature>()
             .ConnectionClosedRequested.Register(Abort);
         try
         {
-            await serve(client);
+            await serve(grpcConnection);
         }
         finally
         {
-            _node?.Dispose();
+            _nodeConnection?.Dispose();
             _caller.Abort();
         }
     }
@@ -67,9 +67,9 @@ internal sealed class ClientConnection(ClusterOptions options, ConnectionContext
     /// </summary>
     public void Abort()
     {
-        _node?.Dispose();
+        _nodeConnection?.Dispose();
         _caller.Abort();
-        client.Abort();
+        grpcConnection.Abort();
     }
 
     /// <summary>
@@ -110,18 +110,18 @@ internal sealed class ClientConnection(ClusterOptions options, ConnectionContext
         await _sendLock.WaitAsync(cancellation);
         try
         {
-            if (_node is null)
+            if (_nodeConnection is null)
             {
                 var path = options.Socket ?? NodeSocket.Find();
-                _node = await (remote is null
+                _nodeConnection = await (remote is null
                     ? Connection.OpenAsync(path, cancellation)
                     : Connection.OpenAsync(remote.DialAsync, path, cancellation));
-                _ = ReceiveAsync(_node);
+                _ = ReceiveAsync(_nodeConnection);
             }
 
             _lastCallNumber++;
             _answersByCall[_lastCallNumber] = answers;
-            await _node.SendAsync(request, cancellation: default, _lastCallNumber);
+            await _nodeConnection.SendAsync(request, cancellation: default, _lastCallNumber);
             return _lastCallNumber;
         }
         catch (Exception fault) when (fault is NodeUnavailableException or ObjectDisposedException)
@@ -144,7 +144,8 @@ internal sealed class ClientConnection(ClusterOptions options, ConnectionContext
         try
         {
             // A null request cancels the call with that number.
-            if (_node is not null) await _node.SendAsync(request: null, cancellation: default, callNumber);
+            if (_nodeConnection is not null)
+                await _nodeConnection.SendAsync(request: null, cancellation: default, callNumber);
         }
         catch (ObjectDisposedException)
         {
@@ -161,14 +162,14 @@ internal sealed class ClientConnection(ClusterOptions options, ConnectionContext
     /// </summary>
     private async Task ReceiveAsync(Connection node)
     {
-        while (await node.ReadAnyAsync(client.ConnectionClosed) is { } response)
+        while (await node.ReadAnyAsync(grpcConnection.ConnectionClosed) is { } response)
         {
             if (!_answersByCall.TryGetValue(response.Call, out var answers)) continue;
-            var isCallOpen = await answers.Writer.WaitToWriteAsync(client.ConnectionClosed);
+            var isCallOpen = await answers.Writer.WaitToWriteAsync(grpcConnection.ConnectionClosed);
             if (isCallOpen) answers.Writer.TryWrite(response);
         }
 
         _caller.Abort();
-        client.Abort();
+        grpcConnection.Abort();
     }
 }

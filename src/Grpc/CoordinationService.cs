@@ -149,12 +149,12 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
         {
             var topic = await cluster.Topic(Required(request.Topic, "topic")).OpenAsync(stop);
             // Opening the cursor returns the number of the event after which the subscription starts.
-            var after = await topic.ExecuteWithRetryAsync(
+            var beginsAfter = await topic.ExecuteWithRetryAsync(
                 Events.TopicAct.Open, request.Cursor, request.HasAfterNumber ? request.AfterNumber : null, stop);
-            var reading =
-                await topic.SubscribeAsync(new Subscription { After = after, Subjects = request.Subjects }, stop);
-            await stream.WriteAsync(new SubscribeResponse { BeginsAfter = after }, stop);
-            await foreach (var next in reading.Events.WithCancellation(stop))
+            var subscription =
+                await topic.SubscribeAsync(new Subscription { After = beginsAfter, Subjects = request.Subjects }, stop);
+            await stream.WriteAsync(new SubscribeResponse { BeginsAfter = beginsAfter }, stop);
+            await foreach (var next in subscription.Events.WithCancellation(stop))
                 await stream.WriteAsync(new SubscribeResponse { Event = ToProtoEvent(next) }, stop);
         });
 
@@ -189,14 +189,14 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
                 var queue = cluster.Queue(Required(request.Queue, "queue"));
                 var wait = ParseWait(request.HasWaitSeconds, request.WaitSeconds, allowZero: false);
                 // The withdrawn token is cancelled when the client calls Withdraw with this request's id.
-                using var ending = CancellationTokenSource.CreateLinkedTokenSource(stop, withdrawn);
+                using var stopOrWithdrawn = CancellationTokenSource.CreateLinkedTokenSource(stop, withdrawn);
                 var delivery =
                     await RunWithTimeoutAsync(
-                        wait, deadline => JobDelivery.DequeueAsync(queue, withdrawn, deadline), ending.Token);
+                        wait, deadline => JobDelivery.DequeueAsync(queue, withdrawn, deadline), stopOrWithdrawn.Token);
                 if (delivery is null)
                     throw Statuses.ToRpcException(
                         StatusCode.FailedPrecondition, $"no message of '{request.Queue}' came in time");
-                await delivery.ServeAsync(GetCaller(context).Holds, stream, ending.Token);
+                await delivery.ServeAsync(GetCaller(context).Holds, stream, stopOrWithdrawn.Token);
             }));
 
     public override Task<Empty> Withdraw(WithdrawRequest request, ServerCallContext context) =>

@@ -19,7 +19,7 @@ internal sealed class TlsListener(
     /// The limit of connections for each access level (read, use or administer), which messages call a "right". The
     /// node allows 128 watching clients for each level, and local clients need some of those.
     /// </summary>
-    private const int MaxPerRight = 96;
+    private const int MaxPerAccessLevel = 96;
 
     private const int MaxPerCertificate = 32;
     private const int MaxHandshakes = 128;
@@ -166,8 +166,8 @@ internal sealed class TlsListener(
     {
         if (_admitted.Values.Count(each => each.Client == client) >= MaxPerCertificate)
             return $"its certificate has {MaxPerCertificate} connections already";
-        if (_admitted.Values.Count(each => each.Client.Access == client.Access) >= MaxPerRight)
-            return $"clients with this right have {MaxPerRight} connections already";
+        if (_admitted.Values.Count(each => each.Client.Access == client.Access) >= MaxPerAccessLevel)
+            return $"clients with this right have {MaxPerAccessLevel} connections already";
         return null;
     }
 }

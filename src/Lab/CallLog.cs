@@ -28,7 +28,7 @@ internal sealed class CallLog(LabCluster lab)
     private double Now => lab.Loop.Age.TotalSeconds;
 
     /// <summary>Reads the new lines of the log, and updates <see cref="Calls"/> and <see cref="IsBusy"/>.</summary>
-    public void Check()
+    public void Refresh()
     {
         // Look for vanished processes before reading the log, so that an agent that has just ended is not mistaken for
         // killed.
@@ -37,8 +37,8 @@ internal sealed class CallLog(LabCluster lab)
         IsBusy = false;
         foreach (var line in _tail.ReadNew())
         {
-            if (line.Split(' ') is not [var name, var resource, var action, var process, var outcome]) continue;
-            var key = (Node: lab.Nodes.First(each => each.Name == name), process);
+            if (line.Split(' ') is not [var nodeName, var resource, var action, var processId, var outcome]) continue;
+            var key = (Node: lab.Nodes.First(each => each.Name == nodeName), processId);
             if (int.TryParse(outcome, CultureInfo.InvariantCulture, out var code))
             {
                 EndCall(key, code);
@@ -48,10 +48,10 @@ internal sealed class CallLog(LabCluster lab)
             // The line begins a call. The script has saved the call's environment in a file, which is not worth reading
             // for a monitor that follows another monitor.
             var isRepeatedMonitor =
-                action == "monitor" && _lastEndedCalls.GetValueOrDefault((name, resource))?.Action == action;
+                action == "monitor" && _lastEndedCalls.GetValueOrDefault((nodeName, resource))?.Action == action;
             var environment =
-                ConsumeEnvironmentFile(key.Node.ToHostPath($"/run/call.{process}"), shouldRead: !isRepeatedMonitor);
-            var started = new RecordedCall(name, resource, action, Now, environment);
+                ConsumeEnvironmentFile(key.Node.ToHostPath($"/run/call.{processId}"), shouldRead: !isRepeatedMonitor);
+            var started = new RecordedCall(nodeName, resource, action, Now, environment);
             _openCalls[key] = started;
             _calls.Add(started);
         }

@@ -20,7 +20,7 @@ namespace Ocf.Lab;
 /// </remarks>
 internal sealed class LabAgents
 {
-    private const string Provider = "ocf:heartbeat:";
+    private const string AgentNamePrefix = "ocf:heartbeat:";
     private const string PlainAgent = "Dummy";
     private const string PromotableAgent = "Stateful";
     private const string RecorderAgent = "Recorder";
@@ -74,8 +74,8 @@ internal sealed class LabAgents
     /// <summary>Returns the name of the agent that runs for a resource in the lab.</summary>
     public static string GetAgentName(Resource resource, bool isRecording = false)
     {
-        if (isRecording) return Provider + RecorderAgent;
-        return Provider + (resource.IsPromotable ? PromotableAgent : PlainAgent);
+        if (isRecording) return AgentNamePrefix + RecorderAgent;
+        return AgentNamePrefix + (resource.IsPromotable ? PromotableAgent : PlainAgent);
     }
 
     /// <summary>Whether an instance is promoted, by its state file inside the machine.</summary>
@@ -108,7 +108,7 @@ internal sealed class LabAgents
     /// scenario's parameters, so an agent that is called with other parameters does not find the instance. There is no
     /// hash for a resource without parameters, or for an instance of a unique clone or a bundle.
     /// </summary>
-    public static string StateFile(Resource resource, bool isRecording)
+    public static string GetStateFilePath(Resource resource, bool isRecording)
     {
         // The recorder can change a reloadable parameter while the resource runs, so that must not change the name.
         var parameters = resource.Parameters.Where(each => !isRecording || !IsReloadable(each)).ToList();
@@ -129,14 +129,14 @@ internal sealed class LabAgents
     /// Returns the scenario's id for a resource of the lab's cluster file. It is read from the path of the state file,
     /// which keeps that id even after the resource is renamed.
     /// </summary>
-    public static string ScenarioIdOf(Resource deployed)
+    public static string GetScenarioId(Resource deployed)
     {
         var file = deployed.Parameters.First(each => each.Key == "state").Value;
         return file[$"{StateFolder}/lab-".Length..file.LastIndexOf(".state", StringComparison.Ordinal)];
     }
 
     /// <summary>Returns all state files of a resource on a node, for any parameters.</summary>
-    public static string[] StateFilesOn(LabNode node, Resource resource)
+    public static string[] FindStateFiles(LabNode node, Resource resource)
     {
         try
         {
@@ -196,8 +196,8 @@ internal sealed class LabAgents
     /// The function <c>say</c> appends a line to the action log, except for monitors and meta-data. The C# literal is
     /// interpolated, so each brace of the script itself is written as an interpolated one-character string.
     /// </remarks>
-    /// <param name="agent">Shell code that defines <c>serve</c>, which carries out the action.</param>
-    private string CreateWrapperScript(string agent) => $"""
+    /// <param name="serveDefinition">Shell code that defines <c>serve</c>, which carries out the action.</param>
+    private string CreateWrapperScript(string serveDefinition) => $"""
         #!/bin/sh
         read -r node < /proc/sys/kernel/hostname
         say() {"{"}
@@ -207,7 +207,7 @@ internal sealed class LabAgents
         # The state file has the id of the scenario, also after a rename.
         action=$1 resource=${"{"}OCF_RESKEY_state#{StateFolder}/lab-{"}"}
         resource=${"{"}resource%.state*{"}"}
-        {agent}
+        {serveDefinition}
         for token in {FaultFolder}/$node.$resource.$action.*; do
             [ -e "$token" ] || continue
             read -r how code takes < "$token"

@@ -79,7 +79,7 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
         File.Delete(PidFile);
         _isCommandRunning = true;
         // lab.Pacemaker is null if the nodes run Ocf.
-        var command = lab.Pacemaker?.CommandToApply(deployed, contactNode)
+        var command = lab.Pacemaker?.PrepareApplyCommand(deployed, contactNode)
             ?? $"{LabProgram.Current.QuotedCommand} {Command} {file} --socket {contactNode.ControlSocket}";
         shell.Start($"echo $$ > {PidFile}; exec {command}", result => lab.Loop.Post(() => OnEnded(pending, result)));
     }

@@ -142,7 +142,7 @@ internal sealed class LabCluster : IDisposable
         return deployed with { Quorum = Witnesses.SubstituteWitnesses(deployed.Quorum) };
     }
 
-    public string StateFileOf(int resource) => LabAgents.StateFile(Cluster.Resources[resource], IsRecording);
+    public string StateFileOf(int resource) => LabAgents.GetStateFilePath(Cluster.Resources[resource], IsRecording);
 
     /// <summary>Powers all machines on. Under Pacemaker and in a comparison, waits until all have joined.</summary>
     public void Boot()
@@ -171,10 +171,10 @@ internal sealed class LabCluster : IDisposable
     public bool Check()
     {
         if (!IsRecording && Pacemaker is null) return Truth.Check();
-        Calls.Check();
+        Calls.Refresh();
         // Use | and not ||, because every check must run.
-        var hasPacemakerChanged = Pacemaker?.Check() ?? false;
-        return hasPacemakerChanged | Truth.Check() | Rest.Check();
+        var hasPacemakerChanged = Pacemaker?.UpdateObservedState() ?? false;
+        return hasPacemakerChanged | Truth.Check() | Rest.Update();
     }
 
     public bool IsPowered(string name) => Cluster.FindNode(name) is { } node && Nodes[node.Index].HasPower;

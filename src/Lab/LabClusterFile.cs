@@ -55,21 +55,21 @@ internal static class LabClusterFile
         {
             Agent = LabAgents.GetAgentName(member, isRecording: true),
             Process = ProcessOptions.None,
-            Parameters = [.. RecorderParameters(member, cluster)],
+            Parameters = [.. GetRecorderParameters(member, cluster)],
         })],
     };
 
-    private static IEnumerable<KeyValuePair<string, string>> RecorderParameters(
+    private static IEnumerable<KeyValuePair<string, string>> GetRecorderParameters(
         Resource resource, ClusterConfiguration cluster)
     {
-        yield return new("state", LabAgents.StateFile(resource, isRecording: true));
+        yield return new("state", LabAgents.GetStateFilePath(resource, isRecording: true));
         if (resource.Parameters.Any(LabAgents.IsReloadable))
             yield return new("reloadable", string.Concat(resource.Parameters.Where(LabAgents.IsReloadable)));
         if (!resource.IsPromotable) yield break;
         // The promotion scores are written as ",n1:3000,n2:2000". Without a configured score, earlier nodes get more.
         var configuredScore = resource.Parameters.FirstOrDefault(each => each.Key == "promotion_score").Value;
-        string ScoreOf(int index) => configuredScore ?? $"{1000 * (cluster.Nodes.Count - index)}";
-        yield return new("scores", string.Concat(cluster.Names.Select((node, i) => $",{node}:{ScoreOf(i)}")));
+        string GetPromotionScore(int index) => configuredScore ?? $"{1000 * (cluster.Nodes.Count - index)}";
+        yield return new("scores", string.Concat(cluster.Names.Select((node, i) => $",{node}:{GetPromotionScore(i)}")));
     }
 
     /// <summary>
@@ -96,7 +96,7 @@ internal static class LabClusterFile
         {
             Agent = LabAgents.GetAgentName(resource),
             Process = ProcessOptions.None,
-            Parameters = [KeyValuePair.Create("state", LabAgents.StateFile(stateOwner, isRecording: false))],
+            Parameters = [KeyValuePair.Create("state", LabAgents.GetStateFilePath(stateOwner, isRecording: false))],
         };
     }
 }

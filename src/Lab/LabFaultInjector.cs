@@ -117,10 +117,10 @@ internal sealed class LabFaultInjector(LabCluster lab) : IFaultInjector
     public void SendCommand(OperatorAction action, NodeId node, int subject, TimeSpan lifetime = default)
     {
         if (lab.Pacemaker is { } pacemaker) pacemaker.Operator.Command(action, node, subject, lifetime);
-        else lab.Operator.Command(action, node, subject, lifetime);
+        else lab.Operator.SendCommand(action, node, subject, lifetime);
     }
 
-    public void SendCommand(NodeId node, Message command) => lab.Operator.Command(node, command);
+    public void SendCommand(NodeId node, Message command) => lab.Operator.SendCommand(node, command);
 
     public void SendRequest(NodeId node, ClientRequest request, Action<ClientAnswer?> onAnswer)
     {

@@ -35,7 +35,7 @@ public static class LabLauncher
         LabFolder.Clean();
         using var folder = LabFolder.Create();
         // The arguments of setpriv, which makes the kernel kill the lab if this process dies, and then runs unshare.
-        string[] command =
+        string[] setprivArguments =
         [
             "--pdeathsig", "KILL", "/usr/bin/unshare", "--net", "--pid", "--mount", "--ipc", "--fork",
             "--kill-child=SIGKILL", "--mount-proc", "--propagation", "private", InstalledPrograms.Testbed,
@@ -53,7 +53,7 @@ public static class LabLauncher
         var thread = new Thread(() =>
         {
             // A negative result is an errno.
-            processId = Spawn.StartDetached(CreateLaunch(command), descriptors: [0, 1, 2]);
+            processId = Spawn.StartDetached(CreateLaunch(setprivArguments), descriptors: [0, 1, 2]);
             ended.SetResult(processId < 0 ? processId : WaitForExitCode(processId));
         });
         thread.Start();
@@ -63,13 +63,13 @@ public static class LabLauncher
         return code;
     }
 
-    private static Launch CreateLaunch(string[] command)
+    private static Launch CreateLaunch(string[] setprivArguments)
     {
         var environment = new List<string> { "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin" };
         foreach (var name in (ReadOnlySpan<string>)["DOTNET_ROOT", "TERM", "NO_COLOR", "HOME", "OCF_COMMAND"])
             if (Environment.GetEnvironmentVariable(name) is { } value)
                 environment.Add($"{name}={value}");
-        return new Launch("/usr/bin/setpriv", command, environment);
+        return new Launch("/usr/bin/setpriv", setprivArguments, environment);
     }
 
     /// <summary>

@@ -84,7 +84,7 @@ public static class LabLimits
                     + "of its nodes");
         foreach (var step in scenario.Steps)
             foreach (var verb in step.Verb.GetParts(scenario.Cluster))
-                foreach (var reason in ReasonsAgainst(verb, scenario, isComparison).OfType<string>())
+                foreach (var reason in FindReasonsAgainst(verb, scenario, isComparison).OfType<string>())
                     refusals.Add($"{scenario.FileName}:{step.Line}: {verb.Kind} {NotForReal}: {reason}");
     }
 
@@ -130,7 +130,7 @@ public static class LabLimits
     };
 
     /// <summary>Returns why the lab cannot do each action of a verb, with null for those that it can do.</summary>
-    private static IEnumerable<string?> ReasonsAgainst(Verb verb, Scenario scenario, bool isComparison)
+    private static IEnumerable<string?> FindReasonsAgainst(Verb verb, Scenario scenario, bool isComparison)
     {
         if (verb is FailWitness fail) return [LabWitnesses.WhyUnsupported(fail.Fault, scenario.Cluster)];
         if (verb is Reconfigure { Change.Tickets: not null }) return [WhyUnsupported(Act.OtherSites)];

@@ -88,23 +88,23 @@ internal sealed class LabLink(LabNode node, ulong session, IClient client, Actio
     /// </summary>
     private ClientTold? ReadFrame()
     {
-        const int header = ClientFrames.HeaderLength;
-        if (_bufferedBytes < header) return null;
+        const int headerLength = ClientFrames.HeaderLength;
+        if (_bufferedBytes < headerLength) return null;
         // The length is null if the header announces more than the largest valid answer.
         var length = ClientFrames.LengthOf(_buffer, ClientFrames.MaxTold);
-        var isIncomplete = length is not null && header + length > _bufferedBytes;
+        var isIncomplete = length is not null && headerLength + length > _bufferedBytes;
         if (isIncomplete) return null;
         if (length is not { } bodyLength
             || !ClientFrames.TryDecode<ClientTold>(
-                _buffer.AsSpan(header, bodyLength), Composition.Codec, out var response))
+                _buffer.AsSpan(headerLength, bodyLength), Composition.Codec, out var response))
         {
             reportWrongAnswer($"a client on {node.Name} is told bytes that are no answer");
             _isBroken = true;
             return null;
         }
 
-        _bufferedBytes -= header + bodyLength;
-        _buffer.AsSpan(header + bodyLength, _bufferedBytes).CopyTo(_buffer);
+        _bufferedBytes -= headerLength + bodyLength;
+        _buffer.AsSpan(headerLength + bodyLength, _bufferedBytes).CopyTo(_buffer);
         return response;
     }
 

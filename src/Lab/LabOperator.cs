@@ -28,7 +28,7 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken shutdown)
     /// Sends an operator command. Depending on the action, <paramref name="subject"/> is the index of a resource or of
     /// a group in the scenario, or is unused. A <paramref name="lifetime"/> of zero means that it does not expire.
     /// </summary>
-    public void Command(OperatorAction action, NodeId node, int subject, TimeSpan lifetime)
+    public void SendCommand(OperatorAction action, NodeId node, int subject, TimeSpan lifetime)
     {
         // Record what the operator wants, so that the checkers expect it.
         lab.Truth.Intents.RecordCommand(
@@ -61,7 +61,7 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken shutdown)
     /// <summary>
     /// Sends a message to a component of exactly this node. Does nothing if its daemon is not running.
     /// </summary>
-    public void Command(NodeId node, Message command)
+    public void SendCommand(NodeId node, Message command)
     {
         if (lab[node].DaemonProcessId == 0) return;
         _ = SendAndReportAsync(

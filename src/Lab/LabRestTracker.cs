@@ -30,7 +30,7 @@ internal sealed class LabRestTracker(LabCluster lab)
     public void RestartRestPeriod() => _atRestSince = null;
 
     /// <summary>Updates the state, and returns true if a rest period has just begun or ended.</summary>
-    public bool Check()
+    public bool Update()
     {
         var up = lab.Cluster.AllNodes.Where(lab.Truth.IsUp);
         // The cluster is busy during an agent call, a fencing request, a boot, a change of the configuration or an

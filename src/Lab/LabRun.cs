@@ -36,7 +36,7 @@ public sealed class LabRun
     private TimeSpan? _recoveredSince;
 
     // The deadline of a claim for which a timer was last set.
-    private TimeSpan? _nextDeadline;
+    private TimeSpan? _scheduledDeadline;
 
     // Set when a step ends the run early.
     private bool _isStopped;
@@ -127,8 +127,8 @@ public sealed class LabRun
         _meters.Look();
         // All observers have now seen the new events, so clear them.
         _lab.Truth.Observed();
-        if (_claims.NextDeadline is not { } deadline || deadline == _nextDeadline) return;
-        _nextDeadline = deadline;
+        if (_claims.NextDeadline is not { } deadline || deadline == _scheduledDeadline) return;
+        _scheduledDeadline = deadline;
         // The empty timer wakes the loop, so that the claims are evaluated again at their deadline.
         _lab.Loop.After(deadline > now ? deadline - now : TimeSpan.Zero, () => { });
     }

@@ -47,10 +47,10 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
         if (found is not { } target) return ExitError;
         return request.Action switch
         {
-            "off" => await OffAsync(request, target, agentDisconnected).ConfigureAwait(false),
+            "off" => await SwitchOffAsync(request, target, agentDisconnected).ConfigureAwait(false),
             "reboot" => await RebootAsync(request, target, agentDisconnected).ConfigureAwait(false),
             "on" => await lab.Loop.InvokeAsync(() => SwitchOn(target)).ConfigureAwait(false),
-            "status" => await StatusAsync(request, target, agentDisconnected).ConfigureAwait(false),
+            "status" => await QueryStatusAsync(request, target, agentDisconnected).ConfigureAwait(false),
             "monitor" => ExitSuccess,
             _ => ExitError,
         };
@@ -59,7 +59,7 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
     private async Task<int> RebootAsync(
         SwitchRequest request, (NodeId Node, int Device) target, CancellationToken agentDisconnected)
     {
-        var offExitCode = await OffAsync(request, target, agentDisconnected).ConfigureAwait(false);
+        var offExitCode = await SwitchOffAsync(request, target, agentDisconnected).ConfigureAwait(false);
         if (offExitCode != ExitSuccess) return ExitError;
         return await lab.Loop.InvokeAsync(() => SwitchOn(target)).ConfigureAwait(false);
     }
@@ -73,7 +73,7 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
         return null;
     }
 
-    private async Task<int> OffAsync(
+    private async Task<int> SwitchOffAsync(
         SwitchRequest request, (NodeId Node, int Device) target, CancellationToken agentDisconnected)
     {
         var (fault, delay) = await lab.Loop.InvokeAsync(() => BeginOff(request, target)).ConfigureAwait(false);
@@ -93,7 +93,7 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
             DeviceFaultKind.Error => RecordAnswer(request, PowerOutcome.Failed),
             DeviceFaultKind.Lie => RecordAnswer(request, PowerOutcome.Off),
             DeviceFaultKind.WrongOutlet => CutWrongOutlet(request, target),
-            DeviceFaultKind.Late => Cut(request, target),
+            DeviceFaultKind.Late => CutAndAnswer(request, target),
             _ => CutIfRequesterAlive(request, target, agentDisconnected),
         }).ConfigureAwait(false);
     }
@@ -142,7 +142,7 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
         SwitchRequest request, (NodeId Node, int Device) target, CancellationToken agentDisconnected) =>
         agentDisconnected.IsCancellationRequested || !lab.IsPowered(request.By)
             ? RecordAnswer(request, PowerOutcome.Unknown)
-            : Cut(request, target);
+            : CutAndAnswer(request, target);
 
     private int CutWrongOutlet(SwitchRequest request, (NodeId Node, int Device) target)
     {
@@ -152,7 +152,7 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
     }
 
     /// <summary>Cuts the target's supply, records the outcome, and returns the agent's exit code.</summary>
-    private int Cut(SwitchRequest request, (NodeId Node, int Device) target)
+    private int CutAndAnswer(SwitchRequest request, (NodeId Node, int Device) target)
     {
         if (!CutSupply(target.Node, target.Device, $"is fenced by {request.By}"))
         {
@@ -218,7 +218,7 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
     private void ReportStoragePaths(NodeId node) =>
         lab.Truth.RecordStorageChange(node, each => _cutByDevice[each.Index].Contains(node));
 
-    private async Task<int> StatusAsync(
+    private async Task<int> QueryStatusAsync(
         SwitchRequest request, (NodeId Node, int Device) target, CancellationToken agentDisconnected)
     {
         var isSilent =

@@ -198,7 +198,7 @@ internal sealed class LabTruth(LabCluster lab, string actionLogPath, Func<int, b
     /// file with another name than the configured one.
     /// </summary>
     public NodeSet OutdatedOn(int resource) => ActiveOn(resource).Where(node =>
-        LabAgents.StateFilesOn(lab[node], Cluster.Resources[resource])
+        LabAgents.FindStateFiles(lab[node], Cluster.Resources[resource])
             .Any(file => !file.EndsWith(lab.StateFileOf(resource), StringComparison.Ordinal)));
 
     /// <summary>Whether the scenario has deleted a group from the configuration.</summary>
@@ -306,19 +306,19 @@ internal sealed class LabTruth(LabCluster lab, string actionLogPath, Func<int, b
         foreach (var resource in lab.Cluster.Resources)
         foreach (var node in lab.Nodes)
         {
-            var files = LabAgents.StateFilesOn(node, resource);
+            var files = LabAgents.FindStateFiles(node, resource);
             changed |= UpdateActive(_resources[resource.Index], node.Id, files.Length > 0);
             if (resource.IsPromotable)
                 changed |= UpdateActive(_promotions[resource.Index], node.Id, files.Any(LabAgents.IsPromoted));
         }
 
         // A daemon that has started or ended is a change too.
-        var up = NodeSet.Empty;
+        var nodesWithDaemon = NodeSet.Empty;
         foreach (var node in lab.Nodes)
             if (node.DaemonProcessId != 0)
-                up += node.Id;
-        changed |= up != _nodesWithDaemon;
-        _nodesWithDaemon = up;
+                nodesWithDaemon += node.Id;
+        changed |= nodesWithDaemon != _nodesWithDaemon;
+        _nodesWithDaemon = nodesWithDaemon;
         return changed;
     }
 
@@ -381,10 +381,10 @@ internal sealed class LabTruth(LabCluster lab, string actionLogPath, Func<int, b
                     promotions.StartBegins(node);
                     break;
                 case ("demote", "begins"):
-                    promotions.BeginEnding(node);
+                    promotions.MarkNotServing(node);
                     break;
                 case ("stop", "begins"):
-                    instances.BeginEnding(node);
+                    instances.MarkNotServing(node);
                     break;
                 case ("demote", "0"):
                     promotions.Stopped(node, Now);

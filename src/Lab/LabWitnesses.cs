@@ -77,7 +77,7 @@ internal sealed class LabWitnesses(LabShell shell, LabNode[] nodes, string folde
         ],
     };
 
-    private static void SetLink(LabNode node, string name, string target, bool exists)
+    private static void CreateOrDeleteLink(LabNode node, string name, string target, bool exists)
     {
         var link = new FileInfo(Path.Combine(Directory.CreateDirectory(node.SharedFolder).FullName, name));
         if (!exists) link.Delete();
@@ -106,8 +106,8 @@ internal sealed class LabWitnesses(LabShell shell, LabNode[] nodes, string folde
     private void Initialise(string file) => new QuorumDiskFile(file, key.Name).Initialise(overwrite: true);
 
     /// <summary>Whether the named witness has such a fault for the node or, without a node, for all nodes.</summary>
-    private bool HasFault(WitnessFaultKind how, string name, NodeId? node = null) =>
-        _faults.Exists(fault => fault.Kind == how && fault.Affects(name, node));
+    private bool HasFault(WitnessFaultKind kind, string name, NodeId? node = null) =>
+        _faults.Exists(fault => fault.Kind == kind && fault.Affects(name, node));
 
     /// <summary>
     /// Whether to drop the node's packets to and from an arbiter. A hang for all nodes pauses the arbiter's process. A
@@ -143,12 +143,12 @@ internal sealed class LabWitnesses(LabShell shell, LabNode[] nodes, string folde
         {
             var nodeFaults = _faults.Where(fault => fault.AffectedNodes?.Contains(node.Id) ?? true).ToList();
             var hasFailingHeuristics = nodeFaults.Exists(fault => fault.Kind == WitnessFaultKind.Heuristics);
-            SetLink(node, FailingHeuristicsLink, "/dev/null", hasFailingHeuristics);
+            CreateOrDeleteLink(node, FailingHeuristicsLink, "/dev/null", hasFailingHeuristics);
             foreach (var (device, file) in _disks)
             {
                 var isUnreachable = nodeFaults.Exists(
                     fault => fault.Kind != WitnessFaultKind.Heuristics && fault.Affects(device, node.Id));
-                SetLink(node, Path.GetFileName(file), file, exists: !isUnreachable);
+                CreateOrDeleteLink(node, Path.GetFileName(file), file, exists: !isUnreachable);
             }
         }
     }

@@ -50,7 +50,9 @@ internal static class PacemakerLimits
     public static IEnumerable<string> GetExportWarnings(Scenario scenario) =>
         new ClusterExport(LabClusterFile.Deploy(scenario.Cluster, new ClusterChange(), isRecording: false)).Warnings;
 
-    /// <summary>Lists each unsupported part with its reason. The line is zero for a part without a known line.</summary>
+    /// <summary>
+    /// Lists each unsupported part with its reason. The line is zero for a part without a known line.
+    /// </summary>
     private static IEnumerable<(int Line, string What, string Why)> ListRefusals(Scenario scenario)
     {
         var cluster = scenario.Cluster;

@@ -11,7 +11,7 @@ internal sealed class PacemakerStack
     private readonly LabCluster _lab;
     private readonly LabShell _shell;
     private readonly string _labFolder;
-    private readonly string _folder;
+    private readonly string _pacemakerFolder;
     private readonly PacemakerLog[] _logs;
 
     public PacemakerStack(LabCluster lab, LabShell shell, string folder)
@@ -19,18 +19,18 @@ internal sealed class PacemakerStack
         _lab = lab;
         _shell = shell;
         _labFolder = folder;
-        _folder = Directory.CreateDirectory(Path.Combine(folder, "pacemaker")).FullName;
+        _pacemakerFolder = Directory.CreateDirectory(Path.Combine(folder, "pacemaker")).FullName;
         _logs = [.. lab.Nodes.Select(node => new PacemakerLog(node.LogFile))];
-        Operator = new PacemakerOperator(lab, shell, $"{_folder}/stopping");
+        Operator = new PacemakerOperator(lab, shell, $"{_pacemakerFolder}/stopping");
 
         // The cluster starts with a configuration (CIB) without resources. cib.xml always holds the last applied one.
-        var empty = PacemakerFiles.WithoutResources(PacemakerFiles.CreateCib(lab.Deployed)).ToString();
-        File.WriteAllText($"{_folder}/empty.xml", empty);
-        File.WriteAllText($"{_folder}/cib.xml", empty);
-        File.WriteAllText($"{_folder}/corosync.conf", PacemakerFiles.CreateCorosyncConf(lab.Deployed));
-        File.WriteAllBytes($"{_folder}/authkey", RandomNumberGenerator.GetBytes(256));
-        LabScripts.Install($"{_folder}/node", LabScripts.ReadEmbedded("pacemaker-node.sh"));
-        LabScripts.Install($"{_folder}/fence", $"#!/bin/sh\nexec {lab.Agents.FenceFolder}/fence_ocf_lab\n");
+        var emptyCib = PacemakerFiles.WithoutResources(PacemakerFiles.CreateCib(lab.Deployed)).ToString();
+        File.WriteAllText($"{_pacemakerFolder}/empty.xml", emptyCib);
+        File.WriteAllText($"{_pacemakerFolder}/cib.xml", emptyCib);
+        File.WriteAllText($"{_pacemakerFolder}/corosync.conf", PacemakerFiles.CreateCorosyncConf(lab.Deployed));
+        File.WriteAllBytes($"{_pacemakerFolder}/authkey", RandomNumberGenerator.GetBytes(256));
+        LabScripts.Install($"{_pacemakerFolder}/node", LabScripts.ReadEmbedded("pacemaker-node.sh"));
+        LabScripts.Install($"{_pacemakerFolder}/fence", $"#!/bin/sh\nexec {lab.Agents.FenceFolder}/fence_ocf_lab\n");
         shell.Run($"chmod -R a+rX {lab.Agents.Root}/resource.d");
     }
 
@@ -42,37 +42,38 @@ internal sealed class PacemakerStack
     public void Start(LabNode node)
     {
         _logs[node.Id.Index].Reset();
-        node.StartDaemon($"{_folder}/node {_labFolder} {node.Name}");
+        node.StartDaemon($"{_pacemakerFolder}/node {_labFolder} {node.Name}");
     }
 
     /// <summary>Gives the cluster its resources, once all nodes have joined.</summary>
-    public void Configure() => _shell.Run(CommandToApply(_lab.Deployed, _lab.Nodes[0]));
+    public void Configure() => _shell.Run(PrepareApplyCommand(_lab.Deployed, _lab.Nodes[0]));
 
     /// <summary>
     /// Writes the next configuration to a file, and returns the command that applies its difference from the last
     /// configuration, as <c>pcs</c> does.
     /// </summary>
-    public string CommandToApply(ClusterConfiguration next, LabNode contactNode)
+    public string PrepareApplyCommand(ClusterConfiguration next, LabNode contactNode)
     {
-        File.WriteAllText($"{_folder}/next.xml", PacemakerFiles.CreateCib(next).ToString());
+        File.WriteAllText($"{_pacemakerFolder}/next.xml", PacemakerFiles.CreateCib(next).ToString());
 
         // crm_diff exits with a nonzero code if the files differ, so "||" applies the patch only if there is one.
         return contactNode.CommandToRunInside(
-            $"cd {_folder}; crm_diff --no-version -o cib.xml -n next.xml > patch.xml || cibadmin --patch -x patch.xml; "
+            $"cd {_pacemakerFolder}; crm_diff --no-version -o cib.xml -n next.xml > patch.xml || cibadmin --patch "
+            + $"-x patch.xml; "
             + "mv next.xml cib.xml");
     }
 
     /// <summary>Updates the lab's observed state from the nodes' logs. Returns true if anything has changed.</summary>
-    public bool Check()
+    public bool UpdateObservedState()
     {
         foreach (var log in _logs) log.ReadNew();
-        var up = _lab.Cluster.AllNodes.Where(_lab.Truth.IsUp);
+        var runningNodes = _lab.Cluster.AllNodes.Where(_lab.Truth.IsUp);
         var changed = false;
-        foreach (var node in up)
+        foreach (var node in runningNodes)
         {
             var log = _logs[node.Index];
             var lastReport = _lab.Truth.ReportOf(node);
-            var view = ViewOf(log, up);
+            var view = BuildView(log, runningNodes);
             var current = (view?.Id, view?.Nodes, log.IsQuorate, log.IsIdle);
             var previous = (lastReport.View?.Id, lastReport.View?.Nodes, lastReport.IsQuorate, lastReport.IsIdle);
             if (current == previous) continue;
@@ -84,9 +85,9 @@ internal sealed class PacemakerStack
     }
 
     /// <summary>Returns Corosync's membership as a view with the DC first, or null during an election.</summary>
-    private View? ViewOf(PacemakerLog log, NodeSet up)
+    private View? BuildView(PacemakerLog log, NodeSet runningNodes)
     {
-        var coordinators = (log.Members & up).Where(each => _logs[each.Index].IsCoordinator);
+        var coordinators = (log.Members & runningNodes).Where(each => _logs[each.Index].IsCoordinator);
         if (!log.HasJoined || coordinators.Count != 1) return null;
         var coordinator = new Member(coordinators.Lowest, Incarnation: 0, Born: 0);
         var others = (log.Members - coordinators).Select(node => new Member(node, Incarnation: 0, Born: 0));

@@ -75,7 +75,7 @@ internal sealed class RecordedRun
         // "Settled" means at rest for so long that every monitor has run, and would have found a remaining fault.
         var hasFinished = RunUntil(() => _isStopped || (_steps.AllDone && _lab.Rest.IsSettled));
         // Line 0 marks the rest at the end of the run, which no step follows.
-        if (hasFinished) RecordRest(line: 0, run: 0, verb: "");
+        if (hasFinished) RecordRest(line: 0, verbNumber: 0, verb: "");
     }
 
     /// <summary>Runs the lab until the condition holds. Returns false if the run failed or reached its limit.</summary>
@@ -109,20 +109,20 @@ internal sealed class RecordedRun
     }
 
     /// <summary>Records the state of the cluster just before a step acts, if the cluster is at rest.</summary>
-    private void OnVerbAboutToRun(ResolvedVerb decision)
+    private void OnVerbAboutToRun(ResolvedVerb resolvedVerb)
     {
         // A verb that only controls the flow of the scenario, such as a wait, does not act on the cluster.
-        if (decision.Verb.Kind.Role == VerbRole.Course) return;
-        var line = decision.Step.Line;
+        if (resolvedVerb.Verb.Kind.Role == VerbRole.Course) return;
+        var line = resolvedVerb.Step.Line;
         _verbCounts[line] = _verbCounts.GetValueOrDefault(line) + 1;
-        if (_lab.Rest.Duration >= MinRestDuration) RecordRest(line, _verbCounts[line], decision.Verb.Kind.Name);
+        if (_lab.Rest.Duration >= MinRestDuration) RecordRest(line, _verbCounts[line], resolvedVerb.Verb.Kind.Name);
     }
 
     /// <summary>Records the configuration, the placement and the views of the cluster at rest.</summary>
     /// <param name="line">The line of the step that is about to act.</param>
-    /// <param name="run">How many verbs that step has carried out, including the next one.</param>
+    /// <param name="verbNumber">How many verbs that step has carried out, including the next one.</param>
     /// <param name="verb">The name of the next verb.</param>
-    private void RecordRest(int line, int run, string verb)
+    private void RecordRest(int line, int verbNumber, string verb)
     {
         var at = Now;
         var clusterFile = LabClusterFile.Write(_lab.Deployed);
@@ -141,13 +141,13 @@ internal sealed class RecordedRun
                 [.. view.Nodes.Select(_lab.Cluster.NameOf)], _lab.Truth.Quorate(node.Id),
                 // Whether Pacemaker has abandoned its last plan of actions.
                 _lab.Pacemaker?.HasGivenUp(node.Id) == true);
-        _rests.Add(new RecordedRest(at, line, run, verb, clusterFile, [.. placement], [.. views]));
+        _rests.Add(new RecordedRest(at, line, verbNumber, verb, clusterFile, [.. placement], [.. views]));
     }
 
     private void OnLabEvent(NodeId? node, Happening labEvent)
     {
         // Read the newly logged calls of resource agents.
-        _lab.Calls.Check();
+        _lab.Calls.Refresh();
         if (labEvent is FenceAnswered(var target, PowerOutcome.Off)) _fencings.Add(new(Now, _lab[target].Name));
         // An event of this kind says that an operator's command had no effect.
         if (labEvent.Kind == "no-effect") _refusals.Add(new(Now, labEvent.Describe(_lab.Cluster)));

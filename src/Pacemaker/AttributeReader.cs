@@ -6,7 +6,7 @@ namespace Ocf.Pacemaker;
 /// <remarks>
 /// A CIB is Pacemaker's XML configuration. A <see cref="CibElement"/> tracks which of its attributes have been read, so
 /// that the others can be reported. <c>IgnoreAttributes</c> marks attributes as deliberately unused, and returns the
-/// element. <c>Word</c> returns an attribute's value if it is one of the listed words, and otherwise null.
+/// element. <c>MatchWord</c> returns an attribute's value if it is one of the listed words, and otherwise null.
 /// </remarks>
 internal sealed class AttributeReader
 {
@@ -22,7 +22,7 @@ internal sealed class AttributeReader
 
     /// <summary>Reads the child elements with these names, such as <c>meta_attributes</c>, as blocks.</summary>
     public IReadOnlyList<AttributeBlock> ReadBlocks(CibElement? parent, params ReadOnlySpan<string> names) =>
-        parent is null ? [] : [.. parent.Children(names).Select(ReadBlock)];
+        parent is null ? [] : [.. parent.ReadChildren(names).Select(ReadBlock)];
 
     /// <summary>
     /// Reads blocks of cluster options. <c>cib-bootstrap-options</c>, which Pacemaker's tools write, comes before the
@@ -34,20 +34,20 @@ internal sealed class AttributeReader
 
     public Rule ReadRule(CibElement element) => new(
         element.Id,
-        element.Word("boolean-op", "and", "or") == "or", // Whether any one condition suffices.
+        element.MatchWord("boolean-op", "and", "or") == "or", // Whether any one condition suffices.
         ReadScore(element),
         element["score-attribute"],
         ReadRole(element, "role"),
         [
-            .. element.Children("expression", "date_expression", "rsc_expression", "op_expression", "rule")
+            .. element.ReadChildren("expression", "date_expression", "rsc_expression", "op_expression", "rule")
                 .Select(ReadCondition),
         ]);
 
-    public static int ReadScore(CibElement element) => element.Value("score", CibValue.ParseScore) ?? 0;
+    public static int ReadScore(CibElement element) => element.ParseAttribute("score", CibValue.ParseScore) ?? 0;
 
     public static Role ReadRole(CibElement element, string name)
     {
-        var role = element.Value(name, CibValue.ParseRole) ?? default;
+        var role = element.ParseAttribute(name, CibValue.ParseRole) ?? default;
         // In Ocf's cluster file, only a monitor can have the role Stopped. On any other element, mark the attribute as
         // ignored, so that an import accounts for it.
         if (role == Resources.Scheduling.Role.Stopped && element.Name != "op") element.IgnoreAttributes(name);
@@ -65,7 +65,7 @@ internal sealed class AttributeReader
     public static (string Name, string? Value) ReadPair(CibElement pair)
     {
         // Target is the pair that an id-ref refers to, or else this pair itself. MarkRead returns that target too.
-        var name = pair.IgnoreAttributes("id")["name"] ?? pair.Target.Text("name");
+        var name = pair.IgnoreAttributes("id")["name"] ?? pair.Target.GetText("name");
         var value = pair.MarkRead()["value"];
         return (name, value);
     }
@@ -73,33 +73,33 @@ internal sealed class AttributeReader
     private AttributeBlock ReadBlock(CibElement element) => RecordOrigin(element, new AttributeBlock(
         element.Id,
         ReadScore(element),
-        element.Child("rule") is { } rule ? ReadRule(rule) : null,
+        element.ReadChild("rule") is { } rule ? ReadRule(rule) : null,
         [.. GetPairsWithValue(element).Select(ReadPair)
             .Select(pair => KeyValuePair.Create(pair.Name, pair.Value ?? ""))]));
 
     private Condition ReadCondition(CibElement element) => element.IgnoreAttributes("id").Name switch
     {
         "expression" => new AttributeCondition(
-            element.Text("attribute"), element.Text("operation"), element["value"], element.Text("type"),
-            element.Text("value-source")),
+            element.GetText("attribute"), element.GetText("operation"), element["value"], element.GetText("type"),
+            element.GetText("value-source")),
         "date_expression" => ReadDateCondition(element),
         "rsc_expression" => new AgentCondition(element["class"], element["provider"], element["type"]),
         "op_expression" => new OperationCondition(
-            element.Text("name"), element["interval"] is { } interval ? Written.Milliseconds(interval) : null),
+            element.GetText("name"), element["interval"] is { } interval ? Written.Milliseconds(interval) : null),
         _ => new NestedCondition(ReadRule(element)),
     };
 
     private static DateCondition ReadDateCondition(CibElement element)
     {
-        var start = element.Value("start", Durations.Date);
-        var end = element.Value("end", Durations.Date);
-        if (element.Child("duration") is { } duration && start is { } since)
+        var start = element.ParseAttribute("start", Durations.Date);
+        var end = element.ParseAttribute("end", Durations.Date);
+        if (element.ReadChild("duration") is { } duration && start is { } since)
             end = Durations.Add(since, duration.IgnoreAttributes("id"));
-        var specification = element.Child("date_spec") is { } dateSpec
+        var specification = element.ReadChild("date_spec") is { } dateSpec
             ? ReadDateSpecification(dateSpec.IgnoreAttributes("id"))
             : null;
         return new DateCondition(
-            element.Word("operation", "in_range", "gt", "lt", "date_spec") ?? "in_range",
+            element.MatchWord("operation", "in_range", "gt", "lt", "date_spec") ?? "in_range",
             start?.ToUnixTimeSeconds(), end?.ToUnixTimeSeconds(), specification);
     }
 
@@ -107,7 +107,7 @@ internal sealed class AttributeReader
     {
         var ranges = new List<KeyValuePair<string, (int, int)>>();
         foreach (var name in Durations.DateParts)
-            if (dateSpec.Value(name, ParseRange) is { } range)
+            if (dateSpec.ParseAttribute(name, ParseRange) is { } range)
                 ranges.Add(KeyValuePair.Create(name, range));
         return new DateSpecification(ranges);
     }

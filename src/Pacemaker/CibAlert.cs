@@ -16,22 +16,24 @@ internal sealed record CibAlert(
 {
     public static CibAlert Read(CibElement alert, AttributeReader attributeReader)
     {
-        var selection = alert.Child("select");
-        var attributes = selection?.Child(ElementOf(AlertKind.Attributes))?.Children("attribute") ?? [];
+        var selection = alert.ReadChild("select");
+        var attributes =
+            selection?.ReadChild(GetSelectorElementName(AlertKind.Attributes))?.ReadChildren("attribute") ?? [];
         return new CibAlert(
             ReadSettings(alert, "path"),
-            [.. Enum.GetValues<AlertKind>().Where(kind => selection?.Child(ElementOf(kind)) is not null)],
-            [.. attributes.Select(each => each.IgnoreAttributes("id").Text("name"))],
-            [.. alert.Children("recipient").Select(each => ReadSettings(each, "value"))]);
+            [.. Enum.GetValues<AlertKind>()
+                .Where(kind => selection?.ReadChild(GetSelectorElementName(kind)) is not null)],
+            [.. attributes.Select(each => each.IgnoreAttributes("id").GetText("name"))],
+            [.. alert.ReadChildren("recipient").Select(each => ReadSettings(each, "value"))]);
 
-        CibAlertSettings ReadSettings(CibElement element, string key) => new(
-            element.IgnoreAttributes("id", "description"), element.Text(key),
+        CibAlertSettings ReadSettings(CibElement element, string valueAttribute) => new(
+            element.IgnoreAttributes("id", "description"), element.GetText(valueAttribute),
             attributeReader.ReadBlocks(element, "meta_attributes"),
             attributeReader.ReadBlocks(element, "instance_attributes"));
     }
 
     /// <summary>Returns the name of the element that selects a kind of event, such as <c>select_nodes</c>.</summary>
-    public static string ElementOf(AlertKind kind) => $"select_{Alert.FormatKind(kind)}";
+    public static string GetSelectorElementName(AlertKind kind) => $"select_{Alert.FormatKind(kind)}";
 }
 
 /// <summary>The settings that an alert and a recipient have in common.</summary>

@@ -78,7 +78,7 @@ internal sealed class CibElement(string elementName, int line, CibElement? paren
     }
 
     /// <summary>Returns the value of an attribute, or <paramref name="defaultValue"/> if it is missing.</summary>
-    public string Text(string name, string defaultValue = "") => this[name] ?? defaultValue;
+    public string GetText(string name, string defaultValue = "") => this[name] ?? defaultValue;
 
     /// <summary>Returns the value of an attribute as a span, which is empty if the attribute is missing.</summary>
     public ReadOnlySpan<char> AttributeSpan(string name) => this[name];
@@ -87,10 +87,10 @@ internal sealed class CibElement(string elementName, int line, CibElement? paren
     public static long ParseNumber(ReadOnlySpan<char> text) =>
         long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) ? number : 0;
 
-    public long Number(string name) => ParseNumber(AttributeSpan(name));
+    public long GetNumber(string name) => ParseNumber(AttributeSpan(name));
 
     /// <summary>Parses an attribute. Returns null if it is missing or invalid.</summary>
-    public T? Value<T>(string name, Func<string, T?> parse) where T : struct
+    public T? ParseAttribute<T>(string name, Func<string, T?> parse) where T : struct
     {
         var value = this[name] is { } text ? parse(text) : null;
         if (value is null) MarkAttribute(name, CibUse.Invalid);
@@ -100,7 +100,7 @@ internal sealed class CibElement(string elementName, int line, CibElement? paren
     /// <summary>
     /// Returns the one of the given words that equals the attribute's value, ignoring case. Returns null if none does.
     /// </summary>
-    public string? Word(string name, params string[] words)
+    public string? MatchWord(string name, params string[] words)
     {
         var word = Array.Find(words, each => each.Equals(this[name], StringComparison.OrdinalIgnoreCase));
         if (word is null) MarkAttribute(name, CibUse.Invalid);
@@ -120,7 +120,7 @@ internal sealed class CibElement(string elementName, int line, CibElement? paren
     }
 
     /// <summary>Returns the children with any of these names, and marks them as read.</summary>
-    public IReadOnlyList<CibElement> Children(params ReadOnlySpan<string> names)
+    public IReadOnlyList<CibElement> ReadChildren(params ReadOnlySpan<string> names)
     {
         if (_children is null) return [];
         var found = new List<CibElement>(_children.Count);
@@ -133,7 +133,7 @@ internal sealed class CibElement(string elementName, int line, CibElement? paren
     /// <summary>
     /// Returns the first child with this name, and marks it as read. A second one stays unmarked.
     /// </summary>
-    public CibElement? Child(string name) => _children?.Find(child => child.Name == name)?.MarkRead();
+    public CibElement? ReadChild(string name) => _children?.Find(child => child.Name == name)?.MarkRead();
 
     /// <summary>Marks this element as read.</summary>
     /// <returns>Its <see cref="Target"/>.</returns>

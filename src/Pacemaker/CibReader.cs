@@ -32,7 +32,7 @@ public static class CibReader
     {
         var (input, tree) = ReadTree(text, now);
         if (validateStructure) CibStructure.Check(tree.Root, input);
-        input = input with { Options = PacemakerVersions.ForScheduler(input.Options, tree.Root) };
+        input = input with { Options = PacemakerVersions.TranslateForScheduler(input.Options, tree.Root) };
         var remarks = PacemakerVersions.FindUnsupportedOptions(tree.Root).ToList();
         tree.Root.ReportUnread(remarks);
         return new Cib(input, [.. remarks.OrderBy(remark => remark.Line)]);
@@ -56,12 +56,12 @@ public static class CibReader
             now = hasDate ? date : GetCurrentUnixSeconds();
         }
 
-        var configuration = root.Child("configuration");
+        var configuration = root.ReadChild("configuration");
         var attributeReader = new AttributeReader();
         var resourceReader = new ResourceReader(attributeReader, configuration, PacemakerVersions.IsAtLeast3(root));
         var definitions = resourceReader.Read();
         var constraints = new ConstraintReader(attributeReader, configuration, definitions);
-        var status = new StatusReader(attributeReader, root.Child("status"));
+        var status = new StatusReader(attributeReader, root.ReadChild("status"));
         var input = new SchedulerInput
         {
             IsOfPacemaker = true,
@@ -71,9 +71,9 @@ public static class CibReader
             HadQuorum = root["no-quorum-panic"] is "1" or "true",
             Coordinator = root["dc-uuid"],
             Options = attributeReader.ReadOptionBlocks(
-                configuration?.Child("crm_config")?.Children("cluster_property_set") ?? []),
-            ResourceDefaults = attributeReader.ReadBlocks(configuration?.Child("rsc_defaults"), "meta_attributes"),
-            OperationDefaults = attributeReader.ReadBlocks(configuration?.Child("op_defaults"), "meta_attributes"),
+                configuration?.ReadChild("crm_config")?.ReadChildren("cluster_property_set") ?? []),
+            ResourceDefaults = attributeReader.ReadBlocks(configuration?.ReadChild("rsc_defaults"), "meta_attributes"),
+            OperationDefaults = attributeReader.ReadBlocks(configuration?.ReadChild("op_defaults"), "meta_attributes"),
             Nodes = ReadNodes(attributeReader, configuration),
             Resources = definitions,
             Locations = constraints.Locations,
@@ -87,30 +87,32 @@ public static class CibReader
             Digest = ParameterDigest.Compute,
         };
         var alerts =
-            configuration?.Child("alerts")?.Children("alert").Select(each => CibAlert.Read(each, attributeReader));
+            configuration?.ReadChild("alerts")?.ReadChildren("alert")
+                .Select(each => CibAlert.Read(each, attributeReader));
         var tree = new CibTree(root, attributeReader.Origins, ReadFencingLevels(configuration), [.. alerts ?? []]);
         return (input, tree);
     }
 
     private static List<CibFencingLevel> ReadFencingLevels(CibElement? configuration) =>
     [
-        .. from level in configuration?.Child("fencing-topology")?.Children("fencing-level") ?? []
+        .. from level in configuration?.ReadChild("fencing-topology")?.ReadChildren("fencing-level") ?? []
            select new CibFencingLevel(
                level.IgnoreAttributes("id"),
-               level.Value("index", CibValue.ParseCount) ?? 0,
+               level.ParseAttribute("index", CibValue.ParseCount) ?? 0,
                level["target"],
                level["target-pattern"],
                (level["target-attribute"], level["target-value"]),
-               level.Text("devices").Split([',', ' '], StringSplitOptions.RemoveEmptyEntries)),
+               level.GetText("devices").Split([',', ' '], StringSplitOptions.RemoveEmptyEntries)),
     ];
 
     private static long GetCurrentUnixSeconds() => DateTimeOffset.UtcNow.ToUnixTimeSeconds();
 
     private static List<NodeDefinition> ReadNodes(AttributeReader attributeReader, CibElement? configuration) =>
     [
-        .. from node in configuration?.Child("nodes")?.Children("node") ?? []
-           let name = node.IgnoreAttributes("description").Text("uname", node.Id)
-           let kind = node.Word("type", "member", "normal", "remote") == "remote" ? NodeKind.Remote : NodeKind.Member
+        .. from node in configuration?.ReadChild("nodes")?.ReadChildren("node") ?? []
+           let name = node.IgnoreAttributes("description").GetText("uname", node.Id)
+           let kind =
+               node.MatchWord("type", "member", "normal", "remote") == "remote" ? NodeKind.Remote : NodeKind.Member
            select attributeReader.RecordOrigin(node, new NodeDefinition(node.Id, name, kind)
            {
                Score = AttributeReader.ReadScore(node),

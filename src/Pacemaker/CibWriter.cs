@@ -81,7 +81,7 @@ public sealed class CibWriter
     private XElement BuildAlert(Alert alert) => CreateElement(
         "alert", ("id", alert.Id), ("path", alert.Path), BuildAlertOptions(alert.Options),
         new XElement("select", alert.Kinds.Select(kind => new XElement(
-            CibAlert.ElementOf(kind),
+            CibAlert.GetSelectorElementName(kind),
             kind == AlertKind.Attributes
                 ? alert.Attributes.Select(item => CreateElement("attribute", ("name", item)))
                 : null))),

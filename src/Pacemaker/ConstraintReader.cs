@@ -6,9 +6,9 @@ namespace Ocf.Pacemaker;
 /// Reads the location, order, colocation and ticket constraints of a CIB, and its tags, for <see cref="CibReader"/>.
 /// </summary>
 /// <remarks>
-/// A constraint names its resources either in attributes or in resource sets. <c>Word</c> returns an attribute's value
-/// if it is one of the listed words, and <c>Value</c> parses an attribute. Both return null otherwise, and the value
-/// after <c>??</c> is then Pacemaker's default.
+/// A constraint names its resources either in attributes or in resource sets. <c>MatchWord</c> returns an attribute's
+/// value if it is one of the listed words, and <c>ParseAttribute</c> parses an attribute. Both return null otherwise,
+/// and the value after <c>??</c> is then Pacemaker's default.
 /// </remarks>
 internal sealed class ConstraintReader
 {
@@ -20,15 +20,16 @@ internal sealed class ConstraintReader
         AttributeReader attributeReader, CibElement? configuration, List<ResourceDefinition> resources)
     {
         _attributeReader = attributeReader;
-        var section = configuration?.Child("constraints");
-        Locations = [.. (section?.Children("rsc_location") ?? []).SelectMany(each => ReadLocations(each, resources))];
-        Orders = [.. (section?.Children("rsc_order") ?? []).Select(ReadOrder)];
-        Colocations = [.. (section?.Children("rsc_colocation") ?? []).Select(ReadColocation)];
-        Tickets = [.. (section?.Children("rsc_ticket") ?? []).Select(ReadTicket)];
+        var section = configuration?.ReadChild("constraints");
+        Locations =
+            [.. (section?.ReadChildren("rsc_location") ?? []).SelectMany(each => ReadLocations(each, resources))];
+        Orders = [.. (section?.ReadChildren("rsc_order") ?? []).Select(ReadOrder)];
+        Colocations = [.. (section?.ReadChildren("rsc_colocation") ?? []).Select(ReadColocation)];
+        Tickets = [.. (section?.ReadChildren("rsc_ticket") ?? []).Select(ReadTicket)];
         Tags =
         [
-            .. (configuration?.Child("tags")?.Children("tag") ?? []).Select(tag => KeyValuePair.Create(
-                tag.Id, (IReadOnlyList<string>)[.. tag.Children("obj_ref").Select(reference => reference.Id)])),
+            .. (configuration?.ReadChild("tags")?.ReadChildren("tag") ?? []).Select(tag => KeyValuePair.Create(
+                tag.Id, (IReadOnlyList<string>)[.. tag.ReadChildren("obj_ref").Select(reference => reference.Id)])),
         ];
     }
 
@@ -51,12 +52,12 @@ internal sealed class ConstraintReader
     {
         var location = new LocationConstraint(
             element.Id,
-            [element.Text("rsc")],
+            [element.GetText("rsc")],
             element["node"],
             AttributeReader.ReadScore(element),
             AttributeReader.ReadRole(element, "role"),
-            element.Word("resource-discovery", "always", "never", "exclusive") ?? "always",
-            [.. element.Children("rule").Select(_attributeReader.ReadRule)]);
+            element.MatchWord("resource-discovery", "always", "never", "exclusive") ?? "always",
+            [.. element.ReadChildren("rule").Select(_attributeReader.ReadRule)]);
         if (element["rsc"] is not null) return [location];
         if (element["rsc-pattern"] is not null)
             return ResourcePattern.Expand(element, location, resources.Select(each => each.Id));
@@ -74,33 +75,33 @@ internal sealed class ConstraintReader
     private static OrderConstraint ReadOrder(CibElement element)
     {
         // Without a kind, the score decides: zero makes the order optional.
-        var kind = element.Value("kind", CibValue.ParseEnum<OrderKind>)
-            ?? (element.Value("score", CibValue.ParseScore) == 0 ? OrderKind.Optional : OrderKind.Mandatory);
-        var firstAction = element.Word("first-action", Actions) ?? "start";
+        var kind = element.ParseAttribute("kind", CibValue.ParseEnum<OrderKind>)
+            ?? (element.ParseAttribute("score", CibValue.ParseScore) == 0 ? OrderKind.Optional : OrderKind.Mandatory);
+        var firstAction = element.MatchWord("first-action", Actions) ?? "start";
         return new OrderConstraint(
             element.Id,
-            element.Text("first"),
+            element.GetText("first"),
             firstAction,
-            element.Text("then"),
-            element.Word("then-action", Actions) ?? firstAction,
+            element.GetText("then"),
+            element.MatchWord("then-action", Actions) ?? firstAction,
             kind,
-            element.Value("symmetrical", CibValue.ParseBoolean) ?? (kind != OrderKind.Serialize),
-            element.Value("require-all", CibValue.ParseBoolean) ?? true,
+            element.ParseAttribute("symmetrical", CibValue.ParseBoolean) ?? (kind != OrderKind.Serialize),
+            element.ParseAttribute("require-all", CibValue.ParseBoolean) ?? true,
             ReadSets(element, ignoredAttributes: ["role", "score"]));
     }
 
     private static ColocationConstraint ReadColocation(CibElement element) => new(
         element.Id,
-        element.Text("rsc"),
+        element.GetText("rsc"),
         AttributeReader.ReadRole(element, "rsc-role"),
-        element.Text("with-rsc"),
+        element.GetText("with-rsc"),
         AttributeReader.ReadRole(element, "with-rsc-role"),
         AttributeReader.ReadScore(element),
         element["node-attribute"],
-        element.Value("influence", CibValue.ParseBoolean),
+        element.ParseAttribute("influence", CibValue.ParseBoolean),
         [
             .. ReadSets(element, ignoredAttributes: ["require-all", "action"])
-                .Zip(element.Children("resource_set"), ApplyOrdering),
+                .Zip(element.ReadChildren("resource_set"), ApplyOrdering),
         ]);
 
     /// <summary>
@@ -108,16 +109,16 @@ internal sealed class ConstraintReader
     /// one, whereas normally it depends on the previous one.
     /// </summary>
     private static ResourceSet ApplyOrdering(ResourceSet set, CibElement element) =>
-        element.Word("ordering", "group", "listed") == "listed"
+        element.MatchWord("ordering", "group", "listed") == "listed"
             ? set with { Resources = [.. set.Resources.Reverse()] }
             : set;
 
     private static TicketConstraint ReadTicket(CibElement element) => new(
         element.Id,
-        element.Text("ticket"),
-        element.Text("rsc"),
+        element.GetText("ticket"),
+        element.GetText("rsc"),
         AttributeReader.ReadRole(element, "rsc-role"),
-        element.Word("loss-policy", "stop", "demote", "fence", "freeze") ?? "stop",
+        element.MatchWord("loss-policy", "stop", "demote", "fence", "freeze") ?? "stop",
         ReadSets(element, ignoredAttributes: ["sequential", "require-all", "action", "score"]));
 
     /// <summary>Reads the resource sets of a constraint.</summary>
@@ -126,17 +127,17 @@ internal sealed class ConstraintReader
     /// The attributes of a set that an import ignores for this kind of constraint.
     /// </param>
     private static List<ResourceSet> ReadSets(CibElement element, params string[] ignoredAttributes) =>
-        [.. element.Children("resource_set").Select(set => ReadSet(set, ignoredAttributes))];
+        [.. element.ReadChildren("resource_set").Select(set => ReadSet(set, ignoredAttributes))];
 
     private static ResourceSet ReadSet(CibElement element, string[] ignoredAttributes)
     {
         var set = new ResourceSet(
-            [.. element.Children("resource_ref").Select(reference => reference.Id)],
-            element.Value("sequential", CibValue.ParseBoolean) ?? true,
-            element.Value("require-all", CibValue.ParseBoolean) ?? true,
-            element.Word("action", Actions),
+            [.. element.ReadChildren("resource_ref").Select(reference => reference.Id)],
+            element.ParseAttribute("sequential", CibValue.ParseBoolean) ?? true,
+            element.ParseAttribute("require-all", CibValue.ParseBoolean) ?? true,
+            element.MatchWord("action", Actions),
             AttributeReader.ReadRole(element, "role"),
-            element.Value("score", CibValue.ParseScore));
+            element.ParseAttribute("score", CibValue.ParseScore));
         element.IgnoreAttributes("id", "ordering", "kind").IgnoreAttributes(ignoredAttributes);
         return set;
     }

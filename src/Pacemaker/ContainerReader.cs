@@ -15,16 +15,16 @@ internal static class ContainerReader
     public static ContainerDefinition Read(CibElement bundle)
     {
         // The element that is named after the container engine holds the image and the numbers of replicas.
-        var engine = bundle.Children("docker", "podman", "rkt") is [var first, ..] ? first : null;
-        var network = bundle.Child("network")?.IgnoreAttributes("control-port", "add-host", "id");
+        var engine = bundle.ReadChildren("docker", "podman", "rkt") is [var first, ..] ? first : null;
+        var network = bundle.ReadChild("network")?.IgnoreAttributes("control-port", "add-host", "id");
         // 'masters' is the older name of 'promoted-max'.
         var promotedMax = ReadCount("promoted-max", ReadCount("masters", defaultValue: 0));
         var firstAddress = network?["ip-range-start"];
-        var storageMappings = bundle.Child("storage")?.Children("storage-mapping") ?? [];
+        var storageMappings = bundle.ReadChild("storage")?.ReadChildren("storage-mapping") ?? [];
         string?[] options =
         [
             engine?["network"] is { } networkName ? $"--net={networkName}" : null,
-            .. (network?.Children("port-mapping") ?? [])
+            .. (network?.ReadChildren("port-mapping") ?? [])
                 .Select(port => FormatPortOption(port, firstAddress is not null)),
             .. storageMappings.Select(storageMapping => "-v " + JoinNonNull(
                 ':', GetHostDirectory(storageMapping), storageMapping["target-dir"], storageMapping["options"])),
@@ -36,7 +36,7 @@ internal static class ContainerReader
         var engineName = engine?.Name ?? "docker";
         var replicas = ReadCount("replicas", defaultValue: Math.Max(1, promotedMax));
         var replicasPerHost = ReadCount("replicas-per-host", defaultValue: 1);
-        var hasPrimitive = bundle.Child("primitive") is not null;
+        var hasPrimitive = bundle.ReadChild("primitive") is not null;
         return new ContainerDefinition(engineName, replicas, replicasPerHost, promotedMax, firstAddress, hasPrimitive)
         {
             Parameters = ToNonEmptyPairs(
@@ -47,7 +47,7 @@ internal static class ContainerReader
                 ("host-interface", network?["host-interface"])),
         };
 
-        int ReadCount(string key, int defaultValue) => engine?.Value(key, CibValue.ParseCount) ?? defaultValue;
+        int ReadCount(string key, int defaultValue) => engine?.ParseAttribute(key, CibValue.ParseCount) ?? defaultValue;
 
         // With source-dir, all replicas share that directory. With source-dir-root, each gets its own subdirectory.
         string? GetHostDirectory(CibElement storageMapping) =>

@@ -20,7 +20,7 @@ public static class Durations
     {
         if (text?.Split('T', ' ')[0] is not { } day) return null;
         // Insert the hyphens into the compact forms: 2024W051 (week), 20240129 (calendar) and 2024029 (ordinal).
-        var extended = day switch
+        var hyphenatedDay = day switch
         {
             _ when day.Contains('-') => day,
             [_, _, _, _, 'W', _, _, _] => $"{day[..4]}-{day[4..7]}-{day[7..]}",
@@ -29,7 +29,8 @@ public static class Durations
             _ => day,
         };
         // DateTimeOffset knows no week or ordinal dates, so the day is rewritten as a calendar date.
-        if (DateConditionSyntax.ParseDay(extended) is { } start) text = CivilTime.Format(start) + text[day.Length..];
+        if (DateConditionSyntax.ParseDay(hyphenatedDay) is { } start)
+            text = CivilTime.Format(start) + text[day.Length..];
         return DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var date)
             ? date
             : null;

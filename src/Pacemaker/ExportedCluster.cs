@@ -53,7 +53,7 @@ internal static class ExportedCluster
             Options = [fencingAction, .. input.Options, CreateBlock([("cluster-name", cluster.Name), .. options])],
             Nodes = [.. input.Nodes.Select(WithAttributes)],
             Resources = [.. cluster.Fencing.Select(each => ToFenceResource(each, cluster)),
-                .. input.Resources.Select(WithMeta)],
+                .. input.Resources.Select(WithMetaAttributes)],
         };
 
         NodeDefinition WithAttributes(NodeDefinition node) => node with
@@ -62,9 +62,9 @@ internal static class ExportedCluster
                 [new(Id: "", Score: 0, Rule: null, cluster.Nodes.First(each => each.Name == node.Name).Attributes)],
         };
 
-        ResourceDefinition WithMeta(ResourceDefinition resource) => resource with
+        ResourceDefinition WithMetaAttributes(ResourceDefinition resource) => resource with
         {
-            Children = [.. resource.Children.Select(WithMeta)],
+            Children = [.. resource.Children.Select(WithMetaAttributes)],
             Meta = [.. resource.Meta, CreateBlock(GetMetaAttributes(resource, cluster))],
         };
     }

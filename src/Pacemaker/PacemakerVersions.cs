@@ -9,7 +9,7 @@ internal static class PacemakerVersions
 {
     private static readonly Version Pacemaker3FeatureSet = new(3, 20);
 
-    private static readonly (string Old, string New)[] Renamed =
+    private static readonly (string Old, string New)[] RenamedOptions =
     [
         .. from name in (string[])["enabled", "action", "timeout", "watchdog-timeout", "max-attempts"]
            select ($"stonith-{name}", $"fencing-{name}"),
@@ -17,13 +17,13 @@ internal static class PacemakerVersions
         ("stop-orphan-actions", "stop-removed-actions"),
     ];
 
-    public static IEnumerable<string> NewNames => Renamed.Select(each => each.New);
+    public static IEnumerable<string> NewNames => RenamedOptions.Select(each => each.New);
 
     /// <summary>Returns the old name of a renamed option, and any other name unchanged.</summary>
-    public static string OldName(string option) => Array.Find(Renamed, each => each.New == option).Old ?? option;
+    public static string OldName(string option) => Array.Find(RenamedOptions, each => each.New == option).Old ?? option;
 
     /// <summary>Returns the new name of a renamed option, and any other name unchanged.</summary>
-    public static string NewName(string option) => Array.Find(Renamed, each => each.Old == option).New ?? option;
+    public static string NewName(string option) => Array.Find(RenamedOptions, each => each.Old == option).New ?? option;
 
     /// <summary>
     /// Whether the CIB comes from Pacemaker 3 or later, judged by its feature set, or else by its schema, or else by
@@ -35,7 +35,7 @@ internal static class PacemakerVersions
         // Version 4 of the CIB schema came with Pacemaker 3.
         if (root.Peek("validate-with")?.StartsWith("pacemaker-4", StringComparison.Ordinal) == true) return true;
         // dc-version is Pacemaker's version, such as 3.0.1.
-        return OptionsIn(root)
+        return ListOptionElements(root)
             .Any(each => each.Peek("name") == "dc-version" && each.Peek("value") is [>= '3' and <= '9', '.', ..]);
     }
 
@@ -43,7 +43,7 @@ internal static class PacemakerVersions
     /// Returns the options under the old names that the scheduler uses. If an option is set under both names, the new
     /// name wins, even if the two are in different blocks. That does not apply to a new name in a block with a rule.
     /// </summary>
-    public static List<AttributeBlock> ForScheduler(IReadOnlyList<AttributeBlock> options, CibElement root)
+    public static List<AttributeBlock> TranslateForScheduler(IReadOnlyList<AttributeBlock> options, CibElement root)
     {
         var unconditionalNames = options.Where(block => block.Rule is null)
             .SelectMany(block => block.Values)
@@ -68,7 +68,7 @@ internal static class PacemakerVersions
 
     /// <summary>Returns a remark for each fencing option of a later version that the scheduler lacks.</summary>
     public static IEnumerable<CibRemark> FindUnsupportedOptions(CibElement root) =>
-        from pair in OptionsIn(root)
+        from pair in ListOptionElements(root)
         let name = pair.Peek("name")
         let value = pair.Peek("value") ?? ""
         where name == "fence-remote-without-quorum"
@@ -76,7 +76,7 @@ internal static class PacemakerVersions
         select new CibRemark(pair.Line, name);
 
     /// <summary>Returns all elements of the CIB's <c>crm_config</c> section, without marking any as read.</summary>
-    private static IEnumerable<CibElement> OptionsIn(CibElement root) =>
+    private static IEnumerable<CibElement> ListOptionElements(CibElement root) =>
         root.UnmarkedChildren.SelectMany(each => each.UnmarkedChildren)
             .Where(each => each.Name == "crm_config").SelectMany(each => each.Subtree);
 }

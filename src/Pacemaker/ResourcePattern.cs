@@ -10,7 +10,7 @@ internal static class ResourcePattern
     public static List<LocationConstraint> Expand(
         CibElement element, LocationConstraint location, IEnumerable<string> ids)
     {
-        var pattern = element.Text("rsc-pattern");
+        var pattern = element.GetText("rsc-pattern");
         var isInverted = pattern.StartsWith('!');
         List<LocationConstraint> expanded =
         [
@@ -18,29 +18,29 @@ internal static class ResourcePattern
                let match = CibValue.Match(element, isInverted ? pattern[1..] : pattern, id)
                where match.Success != isInverted
                select location with { Resources = [id],
-                   Rules = [.. location.Rules.Select(rule => SubstituteGroups(rule, match))] },
+                   Rules = [.. location.Rules.Select(rule => SubstituteCaptures(rule, match))] },
         ];
         // A pattern that matches nothing cannot affect a plan, so it is not reported as unsupported.
         if (expanded.Count == 0) element.IgnoreAttributes("rsc-pattern");
         return expanded;
     }
 
-    private static Rule SubstituteGroups(Rule rule, Match match) => rule with
+    private static Rule SubstituteCaptures(Rule rule, Match match) => rule with
     {
-        ScoreAttribute = rule.ScoreAttribute is { } name ? SubstituteGroups(name, match) : null,
+        ScoreAttribute = rule.ScoreAttribute is { } name ? SubstituteCaptures(name, match) : null,
         Conditions =
         [
             .. rule.Conditions.Select(condition => condition switch
             {
-                NestedCondition nested => new NestedCondition(SubstituteGroups(nested.Rule, match)),
-                AttributeCondition test => test with { Attribute = SubstituteGroups(test.Attribute, match) },
+                NestedCondition nested => new NestedCondition(SubstituteCaptures(nested.Rule, match)),
+                AttributeCondition test => test with { Attribute = SubstituteCaptures(test.Attribute, match) },
                 _ => condition,
             }),
         ],
     };
 
     /// <summary>In the name of a node attribute, <c>%0</c> to <c>%9</c> stand for the regex's capture groups.</summary>
-    private static string SubstituteGroups(string name, Match match)
+    private static string SubstituteCaptures(string name, Match match)
     {
         // An inverted pattern selects the ids that do not match, so there are no captures.
         if (!match.Success) return name;

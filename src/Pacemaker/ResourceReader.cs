@@ -23,9 +23,9 @@ internal sealed class ResourceReader(AttributeReader attributeReader, CibElement
 
     public List<ResourceDefinition> Read()
     {
-        var section = configuration?.Child("resources");
-        foreach (var template in section?.Children("template") ?? []) _templates[template.Id] = template;
-        var elements = section?.Children("primitive", "group", "clone", "master", "bundle") ?? [];
+        var section = configuration?.ReadChild("resources");
+        foreach (var template in section?.ReadChildren("template") ?? []) _templates[template.Id] = template;
+        var elements = section?.ReadChildren("primitive", "group", "clone", "master", "bundle") ?? [];
         return [.. elements.Select(ReadResource)];
     }
 
@@ -36,7 +36,7 @@ internal sealed class ResourceReader(AttributeReader attributeReader, CibElement
         "bundle" => new ResourceDefinition(ResourceKind.Bundle, element.Id)
         {
             Meta = attributeReader.ReadBlocks(element, "meta_attributes"),
-            Children = [.. element.Children("primitive").Select(ReadResource)],
+            Children = [.. element.ReadChildren("primitive").Select(ReadResource)],
             Container = ContainerReader.Read(element),
         },
         _ => ReadGroupOrClone(element, ResourceKind.Clone),
@@ -53,7 +53,7 @@ internal sealed class ResourceReader(AttributeReader attributeReader, CibElement
         {
             Meta = meta,
             Parameters = attributeReader.ReadBlocks(element, "instance_attributes"),
-            Children = [.. element.Children("primitive", "group").Select(ReadResource)],
+            Children = [.. element.ReadChildren("primitive", "group").Select(ReadResource)],
         };
     }
 
@@ -62,8 +62,9 @@ internal sealed class ResourceReader(AttributeReader attributeReader, CibElement
     /// </summary>
     private bool IsUniqueByDefault(IReadOnlyList<AttributeBlock> meta)
     {
-        var values = meta.Concat(attributeReader.ReadBlocks(configuration?.Child("rsc_defaults"), "meta_attributes"))
-            .SelectMany(block => block.Values).ToLookup(pair => pair.Key, pair => pair.Value);
+        var values =
+            meta.Concat(attributeReader.ReadBlocks(configuration?.ReadChild("rsc_defaults"), "meta_attributes"))
+                .SelectMany(block => block.Values).ToLookup(pair => pair.Key, pair => pair.Value);
         if (values.Contains("globally-unique")) return false;
         // Pacemaker writes this count in its notation for scores.
         var instancesPerNode = Written.Score(values["clone-node-max"].FirstOrDefault("1"));
@@ -109,17 +110,17 @@ internal sealed class ResourceReader(AttributeReader attributeReader, CibElement
     }
 
     private List<OperationDefinition> ReadOperations(CibElement? element) =>
-        element?.Child("operations") is not { } list
+        element?.ReadChild("operations") is not { } list
             ? []
-            : [.. list.IgnoreAttributes("id").Children("op").Select(ReadOperation)];
+            : [.. list.IgnoreAttributes("id").ReadChildren("op").Select(ReadOperation)];
 
     private OperationDefinition ReadOperation(CibElement element) =>
         attributeReader.RecordOrigin(element, new OperationDefinition(
             element.IgnoreAttributes("description", "start-delay", "interval-origin", "record-pending").Id,
-            element.Text("name"),
+            element.GetText("name"),
             ReadIntervalMilliseconds(element),
             AttributeReader.ReadRole(element, "role"),
-            element.Value("enabled", CibValue.ParseBoolean) ?? true,
+            element.ParseAttribute("enabled", CibValue.ParseBoolean) ?? true,
             element["on-fail"],
             element["timeout"],
             attributeReader.ReadBlocks(element, "meta_attributes"))
@@ -130,7 +131,7 @@ internal sealed class ResourceReader(AttributeReader attributeReader, CibElement
     /// <summary>Reads an operation's interval. A text that is not a valid duration is parsed leniently.</summary>
     private static long ReadIntervalMilliseconds(CibElement operation)
     {
-        if (operation.Value("interval", CibValue.ParseDuration) is { } interval)
+        if (operation.ParseAttribute("interval", CibValue.ParseDuration) is { } interval)
             return (long)interval.TotalMilliseconds;
         return Math.Clamp(Written.Milliseconds(operation.Peek("interval") ?? ""), 0, int.MaxValue);
     }

@@ -5,9 +5,9 @@ namespace Ocf.Pacemaker;
 /// <summary>Reads the status section of a CIB: node states, operation histories and tickets.</summary>
 /// <remarks>
 /// <c>IgnoreAttributes</c> marks attributes as deliberately unused, so that they are not reported as unsupported.
-/// An element's indexer returns an attribute or null. For a missing attribute, <c>Text</c> returns its second argument
-/// or an empty string, and <c>Number</c> zero. The <c>lrm</c> element of a node holds its operation histories, which
-/// have already been parsed with <see cref="ReadResource"/>, and are available as <c>Records</c>.
+/// An element's indexer returns an attribute or null. For a missing attribute, <c>GetText</c> returns its second
+/// argument or an empty string, and <c>GetNumber</c> zero. The <c>lrm</c> element of a node holds its operation
+/// histories, which have already been parsed with <see cref="ReadResource"/>, and are available as <c>Records</c>.
 /// </remarks>
 internal sealed class StatusReader
 {
@@ -16,10 +16,10 @@ internal sealed class StatusReader
     public StatusReader(AttributeReader attributeReader, CibElement? status)
     {
         _attributeReader = attributeReader;
-        Nodes = [.. (status?.Children("node_state") ?? []).Select(ReadNode)];
+        Nodes = [.. (status?.ReadChildren("node_state") ?? []).Select(ReadNode)];
         Tickets =
         [
-            .. (status?.Child("tickets")?.Children("ticket_state") ?? []).Select(ticket => new TicketState(
+            .. (status?.ReadChild("tickets")?.ReadChildren("ticket_state") ?? []).Select(ticket => new TicketState(
                 ticket.IgnoreAttributes("last-granted").Id, IsTrue(ticket["granted"]), IsTrue(ticket["standby"]))),
         ];
     }
@@ -37,32 +37,33 @@ internal sealed class StatusReader
         // in_ccm says whether the node is in the cluster's membership, and crmd whether its controller is online. Since
         // Pacemaker 2.1.7 both hold the time at which they became true, or zero. So anything but a false value is true.
         bool? isInCluster = element["in_ccm"] is { } member ? CibValue.ParseBoolean(member) != false : null;
-        var isProcessOnline = element["crmd"] == "online" || element.Number("crmd") > 0;
+        var isProcessOnline = element["crmd"] == "online" || element.GetNumber("crmd") > 0;
         var isFenced = element["node_fenced"] is not (null or "0" or "false");
         return new NodeRecord(
             element.Id,
-            element.Text("uname", element.Id),
+            element.GetText("uname", element.Id),
             isInCluster,
             isProcessOnline,
-            element.Text("join", "down"),
-            element.Text("expected"),
+            element.GetText("join", "down"),
+            element.GetText("expected"),
             IsTrue(element["remote_node"]),
             isFenced,
             IsTrue(element["node_in_maintenance"]),
             _attributeReader.ReadBlocks(
-                element.Child("transient_attributes")?.IgnoreAttributes("id"), "instance_attributes"),
-            element.Child("lrm")?.IgnoreAttributes("id").Child("lrm_resources")?.IgnoreAttributes("id").Records ?? []);
+                element.ReadChild("transient_attributes")?.IgnoreAttributes("id"), "instance_attributes"),
+            element.ReadChild("lrm")?.IgnoreAttributes("id").ReadChild("lrm_resources")?.IgnoreAttributes("id").Records
+                ?? []);
     }
 
     public static ResourceRecord ReadResource(CibElement element) => new(
         element.Id,
-        element.Text("class"),
-        element.Text("provider"),
-        element.Text("type"),
+        element.GetText("class"),
+        element.GetText("provider"),
+        element.GetText("type"),
         element["container"],
-        ReadOperations(element.Children("lrm_rsc_op")))
+        ReadOperations(element.ReadChildren("lrm_rsc_op")))
     {
-        ShutdownLock = element.Number("shutdown-lock"),
+        ShutdownLock = element.GetNumber("shutdown-lock"),
     };
 
     private static OperationRecord[] ReadOperations(IReadOnlyList<CibElement> elements)
@@ -76,14 +77,14 @@ internal sealed class StatusReader
     {
         var record = new OperationRecord(
             element.Id,
-            element.Text("operation"),
-            element.Number("interval"),
-            (int)element.Number("rc-code"),
-            ExpectedCode(element.AttributeSpan("transition-key")),
-            (OperationStatus)element.Number("op-status"),
-            (int)element.Number("call-id"),
+            element.GetText("operation"),
+            element.GetNumber("interval"),
+            (int)element.GetNumber("rc-code"),
+            ParseExpectedExitCode(element.AttributeSpan("transition-key")),
+            (OperationStatus)element.GetNumber("op-status"),
+            (int)element.GetNumber("call-id"),
             // The time of the last change of the result, whose attribute has two spellings.
-            element.Number("last-rc-change") is not 0 and var time ? time : element.Number("last_rc_change"),
+            element.GetNumber("last-rc-change") is not 0 and var time ? time : element.GetNumber("last_rc_change"),
             element["op-digest"],
             element["op-restart-digest"],
             element["op-force-restart"],
@@ -102,7 +103,7 @@ internal sealed class StatusReader
     /// <summary>
     /// Returns the expected exit code, which is the third part of a transition key such as <c>4:1:7:0b5e</c>.
     /// </summary>
-    private static int ExpectedCode(ReadOnlySpan<char> key)
+    private static int ParseExpectedExitCode(ReadOnlySpan<char> key)
     {
         var parts = key.Split(':');
         // A key with fewer parts expects success, which is exit code zero.

@@ -35,8 +35,8 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
     {
         get
         {
-            if (context.Options.Wal is not { } folder) return null;
-            var isSameFolder = Directory.Exists(folder) && Libc.IdentityOf(folder) == Libc.IdentityOf(paths.Wal);
+            if (context.Options.WalDirectory is not { } folder) return null;
+            var isSameFolder = Directory.Exists(folder) && Libc.GetIdentity(folder) == Libc.GetIdentity(paths.Wal);
             var isLinked = isSameFolder || new DirectoryInfo(paths.Wal).LinkTarget == folder;
             return isLinked ? null : folder;
         }
@@ -47,7 +47,7 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
     {
         // Reading the version checks the installed programs.
         _ = InstalledVersion;
-        if (context.Options.Config is not null && paths.ConfigFolder != paths.Data && !File.Exists(paths.Config))
+        if (context.Options.ConfigPath is not null && paths.ConfigFolder != paths.Data && !File.Exists(paths.Config))
             throw CreateRefusal($"{paths.Config} is missing: create it, or correct 'config'");
         // If this resource already runs in another data directory, the parameters would move it.
         var runningData = ServerProcess.FindKeepers(context.Resource).Values.FirstOrDefault(data => data != paths.Data);
@@ -60,7 +60,7 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
         // Used data must already have its WAL in 'waldir'. Skip this check while a server without an owner runs: it may
         // be the unused one that a package installs, which can be recognised as unused only once it is stopped.
         if (UnlinkedWalFolder is { } folder && HasUsedData && !IsUnownedServerRunning())
-            throw WalNotLinkedError(folder);
+            throw CreateWalNotLinkedError(folder);
     }
 
     /// <summary>
@@ -76,11 +76,11 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
             throw CreateRefusal("pgBackRest is not installed: install it, or remove 'pgbackrest'");
         CheckOverriddenSettings([.. ConfigurationText.Parse(options.Settings)]);
         // Cache a successful trial, because it takes a second and runs for every change of any parameter.
-        var lastTrialFile = paths.InHome("tried");
+        var lastTrialFile = paths.InAgentFolder("tried");
         var text = string.Join('\n', [options.Settings, .. options.HbaRules]);
         if (text == "" || ServerFiles.ReadIfAccessible(lastTrialFile) == text) return;
         if (new SettingsTrial(paths).Run(BuildTrialSetup()) is { } fault) throw CreateRefusal(fault);
-        if (Directory.Exists(paths.Home)) ServerFiles.WriteIfChanged(lastTrialFile, text);
+        if (Directory.Exists(paths.AgentFolder)) ServerFiles.WriteIfChanged(lastTrialFile, text);
     }
 
     /// <summary>
@@ -91,7 +91,7 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
         if (new KeeperProcess(paths).HasProcesses)
             throw CreateRefusal($"the resource {paths.Owner} runs in {paths.Data}: set another 'pgdata' and 'port'");
         ServerFiles.CreateFolders(paths, context.Options.User, UnlinkedWalFolder is { } wal ? [wal] : []);
-        ServerFiles.WriteIfChanged(paths.InHome("PG_VERSION"), $"{InstalledVersion}\n");
+        ServerFiles.WriteIfChanged(paths.InAgentFolder("PG_VERSION"), $"{InstalledVersion}\n");
         // At the first takeover of existing data, note where its configuration is, and whether it was a primary.
         if (paths.Owner == "" && paths.HasData)
         {
@@ -107,7 +107,7 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
         if (UnlinkedWalFolder is { } folder && !HasUnfinishedData) LinkWal(folder);
     }
 
-    private bool IsUnownedServerRunning() => paths.Owner == "" && new Postmaster(paths).Id is not null;
+    private bool IsUnownedServerRunning() => paths.Owner == "" && new Postmaster(paths).RunningProcessId is not null;
 
     /// <summary>
     /// Builds the setup for a trial of the new settings. The trial includes this node's own configuration and files if
@@ -192,7 +192,7 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
         if (paths.Owner == "" && HasUsedData)
         {
             CheckConfigurationExists();
-            CheckWalLevelStays();
+            CheckLogicalWalLevelIsConfigured();
         }
 
         // If the parameter 'port' is unset, the data's own configuration must name the default port. Data that awaits
@@ -200,7 +200,7 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
         // will replace that setting. Data awaits an upgrade if configuration files of the old version wait to be
         // installed, or if 'version' is set and the data is still unused, as on a node that missed the upgrade.
         var awaitsUpgrade = new CarriedFiles(paths).AreWaiting || (context.Options.Version is not null && !HasUsedData);
-        if (context.Parameter("port") is not null || !File.Exists(paths.Config) || awaitsUpgrade) return;
+        if (context.GetParameter("port") is not null || !File.Exists(paths.Config) || awaitsUpgrade) return;
         var port = _programs.ReadSetting("port", settings.UsableFile);
         if (port != context.Options.Port)
             throw CreateRefusal(
@@ -224,7 +224,7 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
     /// Refuses a server that has <c>wal_level=logical</c> only on its command line. The agent does not reuse that
     /// command line, and a logical slot would then block the start.
     /// </summary>
-    private void CheckWalLevelStays()
+    private void CheckLogicalWalLevelIsConfigured()
     {
         var commandLine = ServerFiles.ReadIfAccessible(paths.InData("postmaster.opts"));
         if (!commandLine.Contains("wal_level=logical")) return;
@@ -239,7 +239,7 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
     /// </summary>
     private void LinkWal(string folder)
     {
-        if (HasUsedData) throw WalNotLinkedError(folder);
+        if (HasUsedData) throw CreateWalNotLinkedError(folder);
         if (Disks.IsFolder(paths.Wal))
         {
             _programs.Run("cp", "-a", "--backup=numbered", $"{paths.Wal}/.", folder);
@@ -252,7 +252,7 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
         Disks.Sync(paths.Data);
     }
 
-    private AgentException WalNotLinkedError(string folder) => CreateRefusal(
+    private AgentException CreateWalNotLinkedError(string folder) => CreateRefusal(
         $"{paths.Wal} does not lead to {folder}: stop this copy, move its WAL there and link it, or remove 'waldir'");
 
     private static AgentException CreateRefusal(string message) => new(AgentError.InvalidHere, message);

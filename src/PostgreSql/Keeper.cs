@@ -34,7 +34,7 @@ internal sealed class Keeper : IDisposable
     private readonly ClusterLink _cluster;
     private readonly ManagedServer _server;
     private readonly ManagedCopy _copy;
-    private readonly Upkeep _maintenance;
+    private readonly ServerMaintenance _maintenance;
     private readonly Reachability _reachability;
     private readonly ElectionStallDetector _electionStallDetector = new();
 
@@ -45,7 +45,7 @@ internal sealed class Keeper : IDisposable
     private string _loggedFault = "";
 
     /// <summary>Whether the cluster has this copy's report and its server has finished starting.</summary>
-    private bool _isSettled;
+    private bool _isStartComplete;
 
     /// <summary>How many reload actions had arrived when this round began.</summary>
     private int _reloadCount;
@@ -59,7 +59,7 @@ internal sealed class Keeper : IDisposable
         _cluster = new ClusterLink(cluster, _resource, Wake);
         _server = new ManagedServer(paths, self, () => _goal.Context);
         _copy = new ManagedCopy(paths, _server, self, Wake);
-        _maintenance = new Upkeep(paths, _server, _cluster, self, Wake);
+        _maintenance = new ServerMaintenance(paths, _server, _cluster, self, Wake);
         _reachability = new Reachability(self);
     }
 
@@ -75,7 +75,7 @@ internal sealed class Keeper : IDisposable
         var cluster = new Cluster(context.NodeSocket) { Dial = user.DialAsync };
         try
         {
-            Environment.CurrentDirectory = paths.Home;
+            Environment.CurrentDirectory = paths.AgentFolder;
             File.AppendAllText(process.LockFile, $"{Environment.ProcessId}\n");
             using var keeper = new Keeper(context, self.Id, paths, cluster);
             keeper.Loop();
@@ -86,7 +86,7 @@ internal sealed class Keeper : IDisposable
             // Report the copy as down. In maintenance mode no monitor notices the failure, and the last report would
             // show a running server.
             Task.WaitAny(ClusterLink.ReportDownAsync(cluster, DatabaseKeys.GetReportKey(context.Resource, self.Id)));
-            if (Directory.Exists(paths.Home)) File.WriteAllText(process.FailureFile, exception.Message);
+            if (Directory.Exists(paths.AgentFolder)) File.WriteAllText(process.FailureFile, exception.Message);
         }
 
         return (int)AgentError.Failed;
@@ -133,7 +133,8 @@ internal sealed class Keeper : IDisposable
     {
         // Exit if the home folder, which is the working directory, was removed or replaced. No action could reach this
         // keeper's socket any more, and the next start would run a second keeper.
-        if (Libc.IdentityOf(".") != Libc.IdentityOf(_paths.Home)) throw new ServerEnded($"{_paths.Home} was removed");
+        if (Libc.GetIdentity(".") != Libc.GetIdentity(_paths.AgentFolder))
+            throw new ServerEnded($"{_paths.AgentFolder} was removed");
         SaveLoginIfChanged();
 
         // The replicated state counts as unknown until the login is known, without which no copy can reach another.
@@ -144,12 +145,12 @@ internal sealed class Keeper : IDisposable
         // A reload action of the agent makes the periodic maintenance run in this round.
         var previousReloads = _reloadCount;
         _reloadCount = _goal.Reloads;
-        if (_reloadCount != previousReloads) _maintenance.IsDue = true;
+        if (_reloadCount != previousReloads) _maintenance.IsRunRequested = true;
 
         var (local, details) = Observe();
         var context = _goal.Context;
         // The attempt is the id of the promotion that the agent has requested, or zero if it has requested none.
-        var (attempt, attemptAge) = _goal.BeginRound(local.Server, _isSettled);
+        var (attempt, attemptAge) = _goal.BeginRound(local.Server, _isStartComplete);
         var copyNodes = context.GetNodesMatching(_ => true);
         var memberNodes = context.GetNodesMatching(name => members.Any(each => each.Name == name));
         var input = new CopyInput(
@@ -173,9 +174,9 @@ internal sealed class Keeper : IDisposable
         var isStarting =
             local.Server == ServerState.Starting && (local.IsReplaying || _sinceStep.Elapsed < StartupGrace);
         var hasFinishedStarting = !isStarting && step is not CopyStep.Start;
-        if (!_isSettled && isPublished && hasFinishedStarting)
+        if (!_isStartComplete && isPublished && hasFinishedStarting)
         {
-            _isSettled = true;
+            _isStartComplete = true;
             Wake();
         }
 
@@ -331,7 +332,7 @@ internal sealed class Keeper : IDisposable
                 case CopyStep.Replace(var procedure): _copy.StartReplacement(CreateProcedureFacts(procedure)); break;
                 case CopyStep.Adopt or CopyStep.PutBack: _copy.EndReplacement(step is CopyStep.Adopt); break;
                 case CopyStep.Apply(var rule): _copy.Apply(rule); break;
-                case CopyStep.Decline: _goal.Decline(input.Attempt); break;
+                case CopyStep.Decline: _goal.FailAttempt(input.Attempt); break;
                 case CopyStep.Promote(var timeline, var rule):
                     _copy.Promote(input.Local.Position, timeline, rule);
                     OnPromoted();
@@ -377,8 +378,8 @@ internal sealed class Keeper : IDisposable
         // and expects the identifier in the database record, or zero if the record is unknown.
         var isOtherDatabase = input.State?.Record.IsForeign(input.Local) ?? false;
         var hasOwnData = input.Local.Data == CopyData.Whole && !isOtherDatabase;
-        var system = hasOwnData ? input.Local.System : input.State?.Record.System ?? 0;
-        return new UpstreamServer(connection, system);
+        var systemIdentifier = hasOwnData ? input.Local.System : input.State?.Record.System ?? 0;
+        return new UpstreamServer(connection, systemIdentifier);
     }
 
     private void LogFaultIfChanged(string fault)

@@ -15,8 +15,8 @@ namespace Ocf.PostgreSql;
 /// The keeper works in rounds: in each it observes its server and takes one step towards the goal. The goal is to be
 /// the primary while there is a promotion "attempt", and a standby otherwise. A promote action begins an attempt. The
 /// keeper reads the attempt in <see cref="BeginRound"/>, and either makes its server the primary or calls
-/// <see cref="Decline"/>. A successful attempt lasts until the next demote action. <see cref="BeginRound"/> also wakes
-/// the blocked actions, which then test what the keeper saw in that round.
+/// <see cref="FailAttempt"/>. A successful attempt lasts until the next demote action. <see cref="BeginRound"/> also
+/// wakes the blocked actions, which then test what the keeper saw in that round.
 /// </remarks>
 internal sealed class KeeperGoal(CopyContext initialContext, Action wakeKeeper)
 {
@@ -42,7 +42,7 @@ internal sealed class KeeperGoal(CopyContext initialContext, Action wakeKeeper)
     /// <summary>The random id of the promotion that is requested or has succeeded; zero if there is none.</summary>
     private ulong _attempt;
 
-    private int _reloads;
+    private int _reloadCount;
 
     /// <summary>What the keeper saw at the beginning of its last round.</summary>
     private (ulong Attempt, ServerState Server, bool IsSettled) _lastRound;
@@ -57,7 +57,7 @@ internal sealed class KeeperGoal(CopyContext initialContext, Action wakeKeeper)
     /// The number of reload actions so far. Read it before <see cref="Context"/>, so that the context has the
     /// parameters of every reload that was counted.
     /// </summary>
-    public int Reloads => Volatile.Read(ref _reloads);
+    public int Reloads => Volatile.Read(ref _reloadCount);
 
     /// <summary>The latest value of <c>Reloads</c> whose effect has been reported to the cluster.</summary>
     public int PublishedReloads { get; set; }
@@ -94,7 +94,7 @@ internal sealed class KeeperGoal(CopyContext initialContext, Action wakeKeeper)
     }
 
     /// <summary>Ends that promotion attempt as failed, unless it has already ended.</summary>
-    public void Decline(ulong attempt)
+    public void FailAttempt(ulong attempt)
     {
         lock (_gate)
             if (_attempt == attempt)
@@ -142,7 +142,7 @@ internal sealed class KeeperGoal(CopyContext initialContext, Action wakeKeeper)
                 WaitUntil(() => _lastRound.IsSettled || waited.Elapsed > MaxActionWait);
                 return 0;
             case "reload":
-                var reloadNumber = Interlocked.Increment(ref _reloads);
+                var reloadNumber = Interlocked.Increment(ref _reloadCount);
                 var sinceReload = Stopwatch.StartNew();
                 WaitUntil(() => PublishedReloads >= reloadNumber || sinceReload.Elapsed > MaxActionWait);
                 return 0;
@@ -172,7 +172,7 @@ internal sealed class KeeperGoal(CopyContext initialContext, Action wakeKeeper)
         var ownAttempt = _attempt;
         WaitUntil(() => _attempt != ownAttempt || HasBecomePrimary() || HasCallerGone());
         // If the wait has ended because the caller has gone, abandon the attempt.
-        if (!HasBecomePrimary()) Decline(ownAttempt);
+        if (!HasBecomePrimary()) FailAttempt(ownAttempt);
         // If the attempt has failed (_attempt is zero), wait until the keeper has seen that and runs no primary. There
         // is no wait if this attempt has succeeded, or if a later action has begun another.
         WaitUntil(() => _attempt != 0 || !MayBePrimary);

@@ -18,16 +18,16 @@ internal sealed class KeeperProcess(ServerPaths paths)
 {
     public const string Argument = ServerProcess.KeeperArgument;
 
-    /// <summary>Relative to <see cref="ServerPaths.Home"/>, whose path may be too long for a socket.</summary>
+    /// <summary>Relative to <see cref="ServerPaths.AgentFolder"/>, whose path may be too long for a socket.</summary>
     public const string SocketName = "keeper.sock";
 
     /// <summary>The reply of a keeper whose loop no longer observes its primary.</summary>
     public const int HungReply = byte.MaxValue;
 
-    public string LockFile => paths.InHome("keeper.pid");
+    public string LockFile => paths.InAgentFolder("keeper.pid");
 
     /// <summary>The file that records why the last keeper exited by itself.</summary>
-    public string FailureFile => paths.InHome("failure");
+    public string FailureFile => paths.InAgentFolder("failure");
 
     /// <summary>Whether the keeper or any program that it has started is still running.</summary>
     public bool HasProcesses
@@ -92,7 +92,7 @@ internal sealed class KeeperProcess(ServerPaths paths)
     {
         try
         {
-            Environment.CurrentDirectory = paths.Home;
+            Environment.CurrentDirectory = paths.AgentFolder;
             using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
             socket.Connect(new UnixDomainSocketEndPoint(SocketName));
             using var stream = new NetworkStream(socket);
@@ -101,7 +101,8 @@ internal sealed class KeeperProcess(ServerPaths paths)
             return stream.ReadByte() switch
             {
                 HungReply =>
-                    throw new AgentException(AgentError.Failed, $"the agent hangs: check the disk of {paths.Home}"),
+                    throw new AgentException(
+                        AgentError.Failed, $"the agent hangs: check the disk of {paths.AgentFolder}"),
                 var code => code < 0 ? null : code,
             };
         }

@@ -24,7 +24,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromMinutes(1);
 
     /// <summary>The major version of the data; zero if it is unknown.</summary>
-    private readonly int _version = ServerPaths.ReadVersionFile(paths.Home) ?? 0;
+    private readonly int _version = ServerPaths.ReadVersionFile(paths.AgentFolder) ?? 0;
 
     private readonly WalFolder _wal = new(paths.Wal);
     /// <summary>A file that says where the data came from, until the data has run under the cluster.</summary>
@@ -103,7 +103,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     /// <summary>Collects the results of finished jobs, and returns the current state of the copy.</summary>
     public (LocalCopy Copy, CopyDetails Details) Observe()
     {
-        if (_dataJob is { Work.IsCompleted: true }) EndJob();
+        if (_dataJob is { Work.IsCompleted: true }) EndDataJob();
         if (_fetchJob is { Work.IsCompleted: true }) EndFetch();
         var (copy, details) = ObserveJobOrCopy();
         // A standby that streams has overcome all earlier failures.
@@ -225,7 +225,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     {
         _dataJob?.Cancellation.Cancel();
         _fetchJob?.Cancellation.Cancel();
-        EndJob();
+        EndDataJob();
         EndFetch();
         EndUpstreamCheck();
         _hasFailedToStream |= server.IsAttached && !_hasStreamed;
@@ -242,12 +242,12 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         CopyJob kind, NodeId node, UpstreamServer source, bool isFromBackup = false, ServerPlace? previous = null)
     {
         Detach();
-        var isWhole = _onDisk.Data == CopyData.Whole;
+        var hasCompleteData = _onDisk.Data == CopyData.Whole;
         var divergence = _divergence;
         // Data of the same database that has not diverged holds nothing that the source lacks.
-        var isMerelyOutdated = isWhole && divergence is null && _onDisk.System == source.System;
+        var isMerelyOutdated = hasCompleteData && divergence is null && _onDisk.System == source.System;
         // The job changes the data, so what the cluster knows about this copy's id will no longer be true.
-        if (isWhole) _data.RenewId();
+        if (hasCompleteData) _data.RenewId();
         _upstream = node;
         _failedFetches = 0;
         // A backup is tried only once. If the copy needs another rebuild before it has streamed, the backup was no use.
@@ -291,7 +291,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         // Only an upgrade has From, which is the server installation that the database ran on before.
         var isRestore = facts.Procedure.From is null;
         var kind = isRestore ? CopyJob.Restore : CopyJob.Upgrade;
-        _dataJob = StartPlannedJob(kind, work => Procedures.PlanReplacement(facts, work));
+        _dataJob = StartPlannedJob(kind, jobSteps => Procedures.PlanReplacement(facts, jobSteps));
         Procedures.TrackWork(facts.Procedure.Round, _dataJob.Work);
     }
 
@@ -299,7 +299,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     public void EndReplacement(bool isAdopted)
     {
         if (isAdopted) ReplacementMark.Adopt(paths);
-        else ReplacementMark.Read(paths)?.PutBack(paths);
+        else ReplacementMark.Read(paths)?.RollBack(paths);
         _data = new DataFolder(paths);
         _canResume = null;
         _obstacle = FollowObstacle.None;
@@ -395,7 +395,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         if (_data.DetectMissingFolder(_primary is not null) is { } incomplete) return (incomplete, new CopyDetails());
         if (server.IsReady()) server.Sessions.Probe();
         if (server.Sessions.RefusalReason != "") server.EnsureHbaRules();
-        var isApplied = TryApply(out var fault);
+        var isApplied = TryApplySettings(out var fault);
         var copy = _onDisk with { Fault = fault };
         if (_primary is not null) return (_primary.Observe(copy, isApplied), _primary.Details);
         _standby ??= new StandbyRole(paths, server, endAtStart: null);
@@ -406,7 +406,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     /// Applies the server settings. On a standby an I/O error is only reported as a fault, because a standby whose disk
     /// is too full to write its settings must still answer an election.
     /// </summary>
-    private bool TryApply(out string fault)
+    private bool TryApplySettings(out string fault)
     {
         try
         {
@@ -421,20 +421,20 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         }
     }
 
-    private RunningJob StartJob(CopyJob kind, Action<DataJobSteps> steps) =>
-        StartPlannedJob(kind, work => () => steps(work));
+    private RunningJob StartJob(CopyJob kind, Action<DataJobSteps> runJob) =>
+        StartPlannedJob(kind, jobSteps => () => runJob(jobSteps));
 
     /// <summary>Starts a job that has a part to run on this thread first.</summary>
     /// <param name="plan">Runs on this thread, and returns what is to run in the background.</param>
     private RunningJob StartPlannedJob(CopyJob kind, Func<DataJobSteps, Action> plan)
     {
         var cancellation = new CancellationTokenSource();
-        var data = new DataJobSteps(paths, server, cancellation.Token);
-        return new RunningJob(kind, data, Background.Run(plan(data), wake), cancellation);
+        var jobSteps = new DataJobSteps(paths, server, cancellation.Token);
+        return new RunningJob(kind, jobSteps, Background.Run(plan(jobSteps), wake), cancellation);
     }
 
     /// <summary>Waits for the data job, if there is one, records its outcome, and inspects the data again.</summary>
-    private void EndJob()
+    private void EndDataJob()
     {
         if (_dataJob is not { } job) return;
         Task.WaitAny(job.Work);
@@ -454,7 +454,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         {
             // A cancelled job is neither a success nor a failure, so a restore or an upgrade has no outcome to report.
             if (cancellation.IsCancellationRequested) Procedures.TrackWork(round: 0, task: null);
-            else OnFailed(job);
+            else RecordJobFailure(job);
             // The marker file shows an unfinished rebuild. Stop any server that the job has left running on that data.
             if (RebuildMark.Read(paths) is not null) server.Stop(TimeSpan.Zero);
         }
@@ -478,12 +478,12 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         else if (!cancellation.IsCancellationRequested)
         {
             _failedFetches++;
-            OnFailed(job);
+            RecordJobFailure(job);
         }
     }
 
     /// <summary>Records the job's error, and doubles the delay before the next job.</summary>
-    private void OnFailed(RunningJob job)
+    private void RecordJobFailure(RunningJob job)
     {
         var jobName = job.Kind.ToString().ToLowerInvariant();
         _jobFault = $"the last {jobName} has failed: {job.Work.Exception?.InnerException?.Message}";

@@ -153,7 +153,7 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
     private void CheckParameters()
     {
         _context.Options.Validate();
-        DatabaseSettings.Read(_context.Parameter, out var fault);
+        DatabaseSettings.Read(_context.GetParameter, out var fault);
         if (fault is var (_, message)) throw new AgentException(AgentError.NotConfigured, message);
     }
 

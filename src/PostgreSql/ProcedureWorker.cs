@@ -25,7 +25,7 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
     private static readonly TimeSpan CheckTimeout = TimeSpan.FromMinutes(30);
 
     /// <summary>The latest check or job, and the round of the procedure for which it was started.</summary>
-    private (ulong Round, Task Work)? _lastWork;
+    private (ulong Round, Task Work)? _latestWork;
 
     /// <summary>Cancels the check; null unless a check has been started and not yet ended.</summary>
     private CancellationTokenSource? _checkCancellation;
@@ -50,7 +50,7 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
     {
         get
         {
-            if (_lastWork is not { } last) return null;
+            if (_latestWork is not { } last) return null;
             var failure = last.Work.IsCompleted ? DescribeFailure(last.Work.Exception?.InnerException) : null;
             return new ProcedureWork(last.Round, failure);
         }
@@ -68,7 +68,7 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
         server.AllowsUpgradeLogins = isPrimary && procedure.Goal.Task == DatabaseTask.Upgrade;
         if (server.AllowsUpgradeLogins) server.EnsureHbaRules();
         var restore = isRestore ? CreateRestoreJob(facts, jobSteps) : null;
-        _lastWork = (procedure.Round, Background.Run(Check, wake));
+        _latestWork = (procedure.Round, Background.Run(Check, wake));
 
         void Check()
         {
@@ -93,7 +93,7 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
     /// <param name="task">
     /// Null if the task was cancelled, which is neither a success nor a failure of the procedure.
     /// </param>
-    public void TrackWork(ulong round, Task? task) => _lastWork = task is null ? null : (round, task);
+    public void TrackWork(ulong round, Task? task) => _latestWork = task is null ? null : (round, task);
 
     /// <summary>
     /// Catches up with the procedure in the database's replicated record: cancels a check of an earlier round, deletes
@@ -102,7 +102,7 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
     public void SyncWithRecord(DatabaseRecord record)
     {
         var procedure = record.Procedure;
-        var isCheckOutdated = _checkCancellation is not null && procedure?.Round != _lastWork?.Round;
+        var isCheckOutdated = _checkCancellation is not null && procedure?.Round != _latestWork?.Round;
         if (isCheckOutdated) EndCheck();
 
         // A restore needs its files until the stage Following, in which it only waits for the standbys to stream.
@@ -139,10 +139,10 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
     {
         if (_checkCancellation is null) return;
         _checkCancellation.Cancel();
-        if (_lastWork is var (_, task)) Task.WaitAny([task], Postmaster.KillTimeout);
+        if (_latestWork is var (_, task)) Task.WaitAny([task], Postmaster.KillTimeout);
         _checkCancellation.Dispose();
         _checkCancellation = null;
-        _lastWork = null;
+        _latestWork = null;
         server.AllowsUpgradeLogins = false;
     }
 
@@ -160,11 +160,11 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
     /// </summary>
     private void DiscardRestore()
     {
-        var earlier = _cleanUp;
+        var previousCleanUp = _cleanUp;
         _restoreOnDisk = null;
         _cleanUp = Background.Run(() =>
         {
-            Task.WaitAny(earlier);
+            Task.WaitAny(previousCleanUp);
             RestorePreparation.Discard(paths);
         });
     }

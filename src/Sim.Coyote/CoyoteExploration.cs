@@ -9,8 +9,8 @@ using Settings = Microsoft.Coyote.Configuration;
 namespace Ocf.Sim.Coyote;
 
 /// <summary>
-/// Configures one engine of Coyote, Microsoft's systematic concurrency tester, and runs it. Each iteration of the engine
-/// is one simulated run with another schedule.
+/// Configures one engine of Coyote, Microsoft's systematic concurrency tester, and runs it. Each iteration of the
+/// engine is one simulated run with another schedule.
 /// </summary>
 /// <remarks>
 /// Ocf's own checkers judge each run. Their verdict is passed to Coyote's monitors, so that Coyote reports a bug and
@@ -30,8 +30,8 @@ internal sealed class CoyoteExploration(CoyoteSearch search, ulong seed, Func<Op
 
     private int _startedRuns;
     private int _finishedRuns;
-    private bool _isStopped;
-    private bool _hasFailed;
+    private bool _isStopRequested;
+    private bool _hasRunFailed;
     private ExceptionDispatchInfo? _callerException;
 
     /// <returns>True if every schedule has been tried, and none has failed.</returns>
@@ -43,18 +43,18 @@ internal sealed class CoyoteExploration(CoyoteSearch search, ulong seed, Func<Op
         // the engine treats this exception as a request to end.
         engine.RegisterEndIterationCallBack(_ =>
         {
-            if (_isStopped) throw new TaskCanceledException();
+            if (_isStopRequested) throw new TaskCanceledException();
         });
         engine.Run();
         _callerException?.Throw();
         var bug = engine.TestReport.BugReports.FirstOrDefault();
         var hasCoyoteFoundBug = bug is not null;
-        var doVerdictsDiffer = CoyoteMonitors.AreAvailable && _hasFailed != hasCoyoteFoundBug;
+        var doVerdictsDiffer = CoyoteMonitors.AreAvailable && _hasRunFailed != hasCoyoteFoundBug;
         if (_startedRuns != _finishedRuns || doVerdictsDiffer)
             throw new InvalidOperationException(
                 $"Coyote and the checkers disagree about run {_startedRuns} of seed {seed}: "
                 + $"{bug ?? "no monitor fails"}");
-        return !_isStopped && !_hasFailed;
+        return !_isStopRequested && !_hasRunFailed;
     }
 
     private void RunIteration()
@@ -62,8 +62,8 @@ internal sealed class CoyoteExploration(CoyoteSearch search, ulong seed, Func<Op
         // A depth-first search starts one iteration too many, and aborts it at its first scheduling point. Offer such
         // a point at once, so that this extra iteration ends before it is counted as a run.
         SchedulingPoint.Interleave();
-        _isStopped = _startedRuns == search.Iterations;
-        if (_isStopped) return;
+        _isStopRequested = _startedRuns == search.Iterations;
+        if (_isStopRequested) return;
         _startedRuns++;
         CoyoteMonitors.Register();
         Failure? failure;
@@ -76,14 +76,14 @@ internal sealed class CoyoteExploration(CoyoteSearch search, ulong seed, Func<Op
             // Keep the caller's own exception, such as a cancellation, for later. Coyote would report it as a bug in
             // the cluster.
             _callerException = ExceptionDispatchInfo.Capture(fault);
-            _isStopped = true;
+            _isStopRequested = true;
             return;
         }
 
         _finishedRuns++;
-        _hasFailed = failure is not null;
+        _hasRunFailed = failure is not null;
         // A failing monitor stops the engine. Without monitors, this class must stop it.
-        _isStopped = _hasFailed && !CoyoteMonitors.AreAvailable;
+        _isStopRequested = _hasRunFailed && !CoyoteMonitors.AreAvailable;
         CoyoteMonitors.ReportVerdict(failure);
     }
 

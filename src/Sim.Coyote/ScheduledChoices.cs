@@ -11,20 +11,20 @@ namespace Ocf.Sim.Coyote;
 internal sealed class ScheduledChoices(IChoices seeded, Operations operations, RaceWindow window) : IChoices
 {
     // The streams that decide whether the budget makes a move now, and those that decide which move it makes.
-    private readonly List<int> _momentStreams = [];
+    private readonly List<int> _timingStreams = [];
     private readonly List<int> _moveStreams = [];
 
     public int Open(string domain, string owner)
     {
         var stream = seeded.Open(domain, owner);
-        if (domain == FaultBudget.TimingStreamName) _momentStreams.Add(stream);
+        if (domain == FaultBudget.TimingStreamName) _timingStreams.Add(stream);
         if (domain == FaultBudget.MoveStreamName) _moveStreams.Add(stream);
         return stream;
     }
 
     public long Choose(int stream, long count)
     {
-        var isCoyoteChoice = _momentStreams.Contains(stream) || _moveStreams.Contains(stream);
+        var isCoyoteChoice = _timingStreams.Contains(stream) || _moveStreams.Contains(stream);
         if (!isCoyoteChoice) return seeded.Choose(stream, count);
         window.OnChoice(); // Counts the choices that Coyote makes.
         if (_moveStreams.Contains(stream)) return operations.Pick((int)count);

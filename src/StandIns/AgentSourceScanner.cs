@@ -19,7 +19,7 @@ internal sealed record SourceCall(string Program, IReadOnlyList<string> Words)
         {
             var call = new ToolCall(Tool, Words);
             // Judge the combination of options only if there is no operand, which may be a variable with more options.
-            return call.Operands.Count == 0 ? call.UnsupportedForm : null;
+            return call.Operands.Count == 0 ? call.UnsupportedCombination : null;
         }
         catch (UnsupportedCall unsupported)
         {

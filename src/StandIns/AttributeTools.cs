@@ -57,33 +57,34 @@ internal sealed class AttributeTools(
 
     public async Task RunCrmAttributeAsync()
     {
-        var key = IsPromotion ? GetPromotionScoreName() : call.Require("name");
+        var requestedName = IsPromotion ? GetPromotionScoreName() : call.Require("name");
         var scope = ChooseScope();
         // A transient write depends on no other attribute. It passes the empty name, which reads only the nodes, and so
         // need not wait until this node has received the current attributes.
         var isTransientWrite = IsWrite && scope == AttributeName.Transient;
-        var view = await store.ReadAttributesAsync(isTransientWrite ? "" : key);
+        var listing = await store.ReadAttributesAsync(isTransientWrite ? "" : requestedName);
         // Below protocol level PromotionBans, promotion scores are always transient. Level zero means that the node is
         // in no view, so that the level is unknown.
-        var lacksPermanentScores = view.Level is > 0 and < FeatureLevel.PromotionBans;
+        var lacksPermanentScores = listing.Level is > 0 and < FeatureLevel.PromotionBans;
         if (IsPromotion && lacksPermanentScores) scope = AttributeName.Transient;
-        var owner = scope == CibAttributes.OptionsScope ? ChooseOptionSet(view) : view.ResolveNode(call["node"]).Name;
-        var name = new AttributeName(scope, owner, key);
+        var owner =
+            scope == CibAttributes.OptionsScope ? ChooseOptionSet(listing) : listing.ResolveNode(call["node"]).Name;
+        var name = new AttributeName(scope, owner, requestedName);
         if (!IsWrite)
         {
-            await QueryAsync(view, name);
+            await QueryAsync(listing, name);
             return;
         }
 
-        await WriteAsync(view, name, TimeSpan.Zero);
+        await WriteAsync(listing, name, TimeSpan.Zero);
         if (name.Scope == AttributeName.Transient) return;
 
         // Remove a transient score from before an upgrade, because it would hide the new permanent one.
         var transient = name with { Scope = AttributeName.Transient };
-        if (IsPromotion && view.Attributes.Find(transient) is not null)
-            await store.SetAsync(view, transient, value: null);
-        if (call.Has("delete") && !call.Has("quiet") && view.Attributes.Find(name) is not null)
-            output.WriteLine($"Deleted {DescribeCibLocation(view, name)}-{key} name={key}");
+        if (IsPromotion && listing.Attributes.Find(transient) is not null)
+            await store.SetAsync(listing, transient, value: null);
+        if (call.Has("delete") && !call.Has("quiet") && listing.Attributes.Find(name) is not null)
+            output.WriteLine($"Deleted {DescribeCibLocation(listing, name)}-{requestedName} name={requestedName}");
     }
 
     public async Task RunAttrdUpdaterAsync()
@@ -93,18 +94,19 @@ internal sealed class AttributeTools(
         // does neither. So --refresh and a stored delay of zero do nothing, and any other stored delay is unsupported.
         if (call.Has("update-delay") && delay > TimeSpan.Zero) throw new UnsupportedCall(call.ToString());
         if (call.Has("update-delay") || call.Has("refresh")) return;
-        var key = call.Require("name");
-        var view = await store.ReadAttributesAsync(IsWrite ? "" : key);
+        var requestedName = call.Require("name");
+        var listing = await store.ReadAttributesAsync(IsWrite ? "" : requestedName);
         // Pacemaker's tool ignores --lifetime too.
-        var name = new AttributeName(AttributeName.Transient, view.ResolveNode(call["node"]).Name, key);
+        var name = new AttributeName(AttributeName.Transient, listing.ResolveNode(call["node"]).Name, requestedName);
         if (IsWrite)
         {
-            await WriteAsync(view, name, delay);
+            await WriteAsync(listing, name, delay);
             return;
         }
 
         // The read returned only attributes of this name. With --all, list those of every node.
-        var found = view.Attributes.Where(each => call.Has("all") ? each.Name.Scope == name.Scope : each.Name == name);
+        var found =
+            listing.Attributes.Where(each => call.Has("all") ? each.Name.Scope == name.Scope : each.Name == name);
         if (!found.Any())
         {
             // Report "not found" only if this node has all attributes. Otherwise RequireComplete throws.
@@ -113,18 +115,18 @@ internal sealed class AttributeTools(
         }
 
         foreach (var each in found)
-            output.WriteLine($"name=\"{key}\" host=\"{each.Name.Owner}\" value=\"{each.Value}\"");
+            output.WriteLine($"name=\"{requestedName}\" host=\"{each.Name.Owner}\" value=\"{each.Value}\"");
     }
 
     private static CommandFailure NotFoundError(AttributeName name) =>
         new(ExitCode.NoSuchObject, $"there is no {name.Name}");
 
     /// <summary>Describes an attribute's place in the CIB, in the words of Pacemaker's "Deleted" message.</summary>
-    private static string DescribeCibLocation(AttributesListed view, AttributeName name) => name.Scope switch
+    private static string DescribeCibLocation(AttributesListed listing, AttributeName name) => name.Scope switch
     {
         CibAttributes.OptionsScope => $"crm_config option: id={CibAttributes.IdOfSet(name.Owner)}",
-        CibAttributes.NodeUtilization => $"nodes attribute: id=nodes-{view.ResolveNode(name.Owner).Id}-utilization",
-        _ => $"nodes attribute: id=nodes-{view.ResolveNode(name.Owner).Id}",
+        CibAttributes.NodeUtilization => $"nodes attribute: id=nodes-{listing.ResolveNode(name.Owner).Id}-utilization",
+        _ => $"nodes attribute: id=nodes-{listing.ResolveNode(name.Owner).Id}",
     };
 
     /// <summary>Returns the name of the attribute that holds the resource's promotion score.</summary>
@@ -154,16 +156,16 @@ internal sealed class AttributeTools(
     /// Chooses the set of a cluster option: the set that the call names, else one that already has the option, else the
     /// default set.
     /// </summary>
-    private string ChooseOptionSet(AttributesListed view)
+    private string ChooseOptionSet(AttributesListed listing)
     {
         if (call["set-name"] is { } set) return CibAttributes.OwnerOfSet(set);
-        var existing = view.Attributes.FirstOrDefault(each => each.Name.Scope == CibAttributes.OptionsScope);
+        var existing = listing.Attributes.FirstOrDefault(each => each.Name.Scope == CibAttributes.OptionsScope);
         return existing?.Name.Owner ?? CibAttributes.DefaultSet;
     }
 
-    private async Task QueryAsync(AttributesListed view, AttributeName name)
+    private async Task QueryAsync(AttributesListed listing, AttributeName name)
     {
-        var value = view.Attributes.Find(name) ?? await FindConfiguredAsync(name);
+        var value = listing.Attributes.Find(name) ?? await FindConfiguredAsync(name);
         // Use the default, or report "not found", only if this node has all attributes. Otherwise this throws.
         if (value is null) store.RequireComplete();
         value ??= call["default"] ?? throw NotFoundError(name);
@@ -195,7 +197,7 @@ internal sealed class AttributeTools(
         return null;
     }
 
-    private async Task WriteAsync(AttributesListed view, AttributeName name, TimeSpan delay)
+    private async Task WriteAsync(AttributesListed listing, AttributeName name, TimeSpan delay)
     {
         var value = call.Has("delete") ? null : call["update"];
         // Pacemaker reads "value++" and "value+=N" as increments.
@@ -212,7 +214,7 @@ internal sealed class AttributeTools(
         if (store is LiveCib && isOperatorCommand)
             await RunOperatorCommandAsync(name, CibXml.IsTrue(value));
         else
-            await store.SetAsync(view, name, value, delay);
+            await store.SetAsync(listing, name, value, delay);
     }
 
     /// <summary>

@@ -82,7 +82,7 @@ internal static class CibStatus
         // A numbered name such as db-0 is an instance of db only if no other resource has that name as its id.
         where name == id || (IsNumberedInstance(name, id) && CibXml.ResourcesIn(cib).FindById(name) is null)
         let lastOperation = history.Elements().MaxBy(each => each.GetNumber("call-id"))
-        let state = StateAfter(lastOperation)
+        let state = GetStateAfter(lastOperation)
         where state != ResourceState.Stopped
         select new InstanceSummary(node.Get("uname"), state, FailCount: 0, Reason: "");
 
@@ -108,7 +108,7 @@ internal static class CibStatus
     /// Derives an instance's state from its last operation. The OCF exit code 0 means success, 7 "not running", and 8
     /// "running promoted".
     /// </summary>
-    private static ResourceState StateAfter(XElement? lastOperation) =>
+    private static ResourceState GetStateAfter(XElement? lastOperation) =>
         (lastOperation?.Get("operation"), lastOperation?.Get("rc-code")) switch
         {
             (null, _) or ("stop", "0") or ("monitor", "7") => ResourceState.Stopped,

@@ -31,7 +31,7 @@ internal sealed class FileCib(string path, string localNode) : ICibStore
             [.. CibAttributes.Read(cib).Where(each => each.Name.Name == name)]);
     }
 
-    public Task SetAsync(AttributesListed view, AttributeName name, string? value, TimeSpan delay = default) =>
+    public Task SetAsync(AttributesListed listing, AttributeName name, string? value, TimeSpan delay = default) =>
         EditAsync(cib =>
         {
             if (!CibAttributes.TryWrite(cib, name, value))

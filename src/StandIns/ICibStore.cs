@@ -34,7 +34,7 @@ internal interface ICibStore
     Task<AttributesListed> ReadAttributesAsync(string name);
 
     /// <summary>Sets an attribute, or removes it if <paramref name="value"/> is null.</summary>
-    Task SetAsync(AttributesListed view, AttributeName name, string? value, TimeSpan delay = default);
+    Task SetAsync(AttributesListed listing, AttributeName name, string? value, TimeSpan delay = default);
 
     /// <summary>
     /// Reads the configuration. The result may lack the status and the attributes, so the read needs no other node.

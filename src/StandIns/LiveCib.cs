@@ -36,8 +36,8 @@ internal sealed class LiveCib(string? socket, ReadPolicy readPolicy, Cancellatio
 
     public Task<AttributesListed> ReadAttributesAsync(string name) => ListAttributesAsync(name);
 
-    /// <summary>Sets a node attribute. <paramref name="view"/> only supplies the name of the local node.</summary>
-    public async Task SetAsync(AttributesListed view, AttributeName name, string? value, TimeSpan delay = default)
+    /// <summary>Sets a node attribute. <paramref name="listing"/> only supplies the name of the local node.</summary>
+    public async Task SetAsync(AttributesListed listing, AttributeName name, string? value, TimeSpan delay = default)
     {
         if (!name.IsValid || Math.Max(ByteCount(name.Name), ByteCount(name.Owner)) > AttributeName.MaxPartLength)
             throw new CommandFailure(
@@ -48,7 +48,7 @@ internal sealed class LiveCib(string? socket, ReadPolicy readPolicy, Cancellatio
         // A write of the node's own attribute succeeds even if it is not confirmed. The node keeps the value, shows it
         // to its agents, and publishes it when it has quorum.
         var isUnconfirmed = outcome is StateOutcome.Unavailable or StateOutcome.Unknown;
-        var isQueued = name.Owner == view.Node && isUnconfirmed;
+        var isQueued = name.Owner == listing.Node && isUnconfirmed;
         if (outcome == StateOutcome.Done || isQueued) return;
         throw new CommandFailure(
             outcome == StateOutcome.Unknown ? ExitCode.Indeterminate : ExitCode.Unsatisfied,
@@ -81,9 +81,9 @@ internal sealed class LiveCib(string? socket, ReadPolicy readPolicy, Cancellatio
     public async Task EditConstraintsAsync(Action<XElement> edit)
     {
         // The empty name lists no attributes. Only the node's quorum and protocol level are needed here.
-        var view = await ListAttributesAsync(name: "");
-        if (!view.IsQuorate) throw new CommandFailure(ExitCode.Unsatisfied, "this node has no quorum");
-        if (view.Level < FeatureLevel.PromotionBans)
+        var listing = await ListAttributesAsync(name: "");
+        if (!listing.IsQuorate) throw new CommandFailure(ExitCode.Unsatisfied, "this node has no quorum");
+        if (listing.Level < FeatureLevel.PromotionBans)
             throw new UnsupportedCall($"cibadmin with a constraint below protocol level {FeatureLevel.PromotionBans}");
         while (!await TryEditAsync(edit)) await Task.Delay(RetryDelay, cancellation);
     }
@@ -131,9 +131,9 @@ internal sealed class LiveCib(string? socket, ReadPolicy readPolicy, Cancellatio
     {
         while (true)
         {
-            var view = await _node.GetAttributesAsync(name, cancellation);
-            MayLackAttributes = view.IsIncomplete;
-            if (name == "" || !readPolicy.ShouldRetry(view)) return view;
+            var listing = await _node.GetAttributesAsync(name, cancellation);
+            MayLackAttributes = listing.IsIncomplete;
+            if (name == "" || !readPolicy.ShouldRetry(listing)) return listing;
             await Task.Delay(RetryDelay, cancellation);
         }
     }

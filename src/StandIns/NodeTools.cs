@@ -11,15 +11,15 @@ internal static class NodeTools
     /// Returns the named node, or the local node if no name is given. The machine's host name also means the local
     /// node, because some agents use it.
     /// </summary>
-    public static AttributeOwner ResolveNode(this AttributesListed view, string? name)
+    public static AttributeOwner ResolveNode(this AttributesListed listing, string? name)
     {
-        if (Find(name is null or "" ? view.Node : name) is { } found) return found;
+        if (Find(name is null or "" ? listing.Node : name) is { } found) return found;
         var isHostName = name?.Split('.')[0] == Environment.MachineName;
-        if (isHostName && Find(view.Node) is { } localNode) return localNode;
-        throw new CommandFailure(ExitCode.NoSuchObject, $"there is no node '{name ?? view.Node}'");
+        if (isHostName && Find(listing.Node) is { } localNode) return localNode;
+        throw new CommandFailure(ExitCode.NoSuchObject, $"there is no node '{name ?? listing.Node}'");
 
         AttributeOwner? Find(string nodeName) =>
-            view.Nodes.FirstOrDefault(node => node.Name.Equals(nodeName, StringComparison.OrdinalIgnoreCase));
+            listing.Nodes.FirstOrDefault(node => node.Name.Equals(nodeName, StringComparison.OrdinalIgnoreCase));
     }
 
     public static async Task RunCrmNodeAsync(ToolCall call, ICibStore store, AgentCaller caller, TextWriter output)
@@ -36,8 +36,8 @@ internal static class NodeTools
     public static async Task RunCrmadminAsync(
         ToolCall call, ICibStore store, TextWriter output, CancellationToken cancellation)
     {
-        var view = await ReadNodesAsync(store);
-        var name = view.ResolveNode(call.Require("status")).Name;
+        var listing = await ReadNodesAsync(store);
+        var name = listing.ResolveNode(call.Require("status")).Name;
         var status = await store.Cluster.GetStatusAsync(GetStatus.InteractiveTimeout, explain: null, cancellation);
         // The status alone is not enough: the coordinator answers from the stored reports of the nodes, however old
         // they are. So also check the peer's heartbeats. Its suspicion is above zero once a heartbeat is overdue.
@@ -55,11 +55,11 @@ internal static class NodeTools
     /// </summary>
     public static async Task RunStonithAdminAsync(ToolCall call, ICibStore store, CancellationToken cancellation)
     {
-        var view = await ReadNodesAsync(store);
-        var name = view.ResolveNode(call.Require(call.Has("reboot") ? "reboot" : "fence")).Name;
+        var listing = await ReadNodesAsync(store);
+        var name = listing.ResolveNode(call.Require(call.Has("reboot") ? "reboot" : "fence")).Name;
         await FenceAsync(name, call["tag"] ?? call.Tool, store, cancellation);
         // Never return success for the local node, because that would claim that it is off.
-        if (name == view.Node) await Task.Delay(Timeout.Infinite, cancellation);
+        if (name == listing.Node) await Task.Delay(Timeout.Infinite, cancellation);
     }
 
     /// <summary>
@@ -68,8 +68,8 @@ internal static class NodeTools
     /// </summary>
     public static async Task FenceAsync(string node, string requester, ICibStore store, CancellationToken cancellation)
     {
-        var view = await ReadNodesAsync(store);
-        if (node != view.Node)
+        var listing = await ReadNodesAsync(store);
+        if (node != listing.Node)
         {
             await store.Cluster.Fencing.FenceAsync(node, requester, cancellation);
             return;
@@ -92,12 +92,12 @@ internal static class NodeTools
     /// </summary>
     private static Task<AttributesListed> ReadNodesAsync(ICibStore store) => store.ReadAttributesAsync("");
 
-    private static string AnswerCrmNodeQuery(ToolCall call, AttributesListed view)
+    private static string AnswerCrmNodeQuery(ToolCall call, AttributesListed listing)
     {
-        var nodes = view.Nodes.Where(node => !node.IsRemote);
-        if (call.Has("name")) return view.Node;
-        if (call.Has("quorum")) return view.IsQuorate ? "1" : "0";
-        if (call.Has("cluster-id")) return $"{view.ResolveNode(name: null).Id}";
+        var nodes = listing.Nodes.Where(node => !node.IsRemote);
+        if (call.Has("name")) return listing.Node;
+        if (call.Has("quorum")) return listing.IsQuorate ? "1" : "0";
+        if (call.Has("cluster-id")) return $"{listing.ResolveNode(name: null).Id}";
         if (call.Has("partition"))
             return string.Concat(nodes.Where(entry => entry.IsMember).Select(entry => entry.Name + " "));
         if (call.Has("list"))

@@ -10,16 +10,16 @@ namespace Ocf.StandIns;
 /// node's score. Most agents treat a failed query as an empty answer, so a read waits for as long as its action can
 /// afford.
 /// </summary>
-/// <param name="isUnlimited">
+/// <param name="waitsUntilCaughtUp">
 /// Whether a read ignores the deadline while a quorate node is catching up. Only the action's timeout ends it then.
 /// </param>
 /// <param name="deadline">The <see cref="Environment.TickCount64"/> at which every other wait ends.</param>
-internal sealed class ReadPolicy(bool isUnlimited, long deadline)
+internal sealed class ReadPolicy(bool waitsUntilCaughtUp, long deadline)
 {
     /// <summary>The unit in which <c>/proc</c> gives the start of a process (USER_HZ).</summary>
     private const int MillisecondsPerTick = 10;
 
-    public static ReadPolicy NoWait { get; } = new(isUnlimited: false, deadline: 0);
+    public static ReadPolicy NoWait { get; } = new(waitsUntilCaughtUp: false, deadline: 0);
 
     /// <summary>
     /// Returns the policy for the caller's action. A stop or demotion never waits, because it must work without quorum,
@@ -30,15 +30,15 @@ internal sealed class ReadPolicy(bool isUnlimited, long deadline)
     {
         if (caller.Action is null or "stop" or "demote") return NoWait;
         _ = long.TryParse(caller.GetMetaAttribute("timeout"), CultureInfo.InvariantCulture, out var timeoutMs);
-        var deadline = Environment.TickCount64 + (timeoutMs / 2) - MillisecondsInAction();
-        return new(isUnlimited: caller.Action is "start" or "promote", deadline);
+        var deadline = Environment.TickCount64 + (timeoutMs / 2) - GetElapsedActionMilliseconds();
+        return new(waitsUntilCaughtUp: caller.Action is "start" or "promote", deadline);
     }
 
     /// <summary>Whether the read must be repeated, because this answer may be out of date.</summary>
-    public bool ShouldRetry(AttributesListed view)
+    public bool ShouldRetry(AttributesListed answer)
     {
-        if (view.IsCatchingUp && isUnlimited) return true;
-        var mayBeOutdated = view.IsCatchingUp || view.IsIncomplete;
+        if (answer.IsCatchingUp && waitsUntilCaughtUp) return true;
+        var mayBeOutdated = answer.IsCatchingUp || answer.IsIncomplete;
         return mayBeOutdated && Environment.TickCount64 < deadline;
     }
 
@@ -46,7 +46,7 @@ internal sealed class ReadPolicy(bool isUnlimited, long deadline)
     /// Returns how long the current action has been running. An agent is the leader of its own process session, so all
     /// its calls share one deadline.
     /// </summary>
-    private static long MillisecondsInAction() =>
+    private static long GetElapsedActionMilliseconds() =>
         ProcessEntry.Find(Environment.ProcessId) is { } thisProcess
             && ProcessEntry.Find(thisProcess.Session) is { } agent
             ? (long)(thisProcess.Start - agent.Start) * MillisecondsPerTick

@@ -50,8 +50,8 @@ internal sealed class ResourceTool(ToolCall call, ICibStore store, AgentCaller c
     private async Task BanAsync(CancellationToken cancellation)
     {
         // The empty name reads only the list of nodes.
-        var view = await store.ReadAttributesAsync("");
-        var node = view.ResolveNode(call["node"]).Name;
+        var snapshot = await store.ReadAttributesAsync("");
+        var node = snapshot.ResolveNode(call["node"]).Name;
         var status = await store.Cluster.GetStatusAsync(GetStatus.InteractiveTimeout, explain: null, cancellation);
         // A ban applies to the whole group. The caller may name a member of the group, or the clone around it.
         var group = status.Resources.FirstOrDefault(each => each.Id == Id || $"{each.Group}-clone" == Id)?.Group ?? Id;
@@ -62,8 +62,9 @@ internal sealed class ResourceTool(ToolCall call, ICibStore store, AgentCaller c
     private async Task FailAsync(CancellationToken cancellation)
     {
         // The empty name reads only the list of nodes and the name of the local node.
-        var view = await store.ReadAttributesAsync("");
-        if (view.ResolveNode(call["node"]).Name != view.Node) throw new UnsupportedCall($"{call} for another node");
+        var snapshot = await store.ReadAttributesAsync("");
+        if (snapshot.ResolveNode(call["node"]).Name != snapshot.Node)
+            throw new UnsupportedCall($"{call} for another node");
         await RequireKnownResourceAsync();
         try
         {
@@ -106,8 +107,8 @@ internal sealed class ResourceTool(ToolCall call, ICibStore store, AgentCaller c
         if (call.Has("utilization"))
         {
             // A value that was set at run time overrides the configured one.
-            var view = await store.ReadAttributesAsync(name);
-            if (view.Attributes.Find(UtilizationAttribute(name)) is { } amount) return amount;
+            var snapshot = await store.ReadAttributesAsync(name);
+            if (snapshot.Attributes.Find(UtilizationAttribute(name)) is { } amount) return amount;
         }
 
         var setName = call.Has("utilization") ? "utilization" : "instance_attributes";
@@ -121,10 +122,10 @@ internal sealed class ResourceTool(ToolCall call, ICibStore store, AgentCaller c
     private async Task SetUtilizationAsync(string name, string? value)
     {
         await RequireKnownResourceAsync();
-        var view = await store.ReadAttributesAsync(name);
-        await store.SetAsync(view, UtilizationAttribute(name), value);
+        var snapshot = await store.ReadAttributesAsync(name);
+        await store.SetAsync(snapshot, UtilizationAttribute(name), value);
         // The attributes were read before the write, so they show whether there was an earlier value.
-        var isNew = view.Attributes.Find(UtilizationAttribute(name)) is null;
+        var isNew = snapshot.Attributes.Find(UtilizationAttribute(name)) is null;
         var option = $"id={Id}-utilization-{name}";
         var hadNothingToDelete = isNew && value is null;
         if (call.Has("quiet") || hadNothingToDelete) return;

@@ -83,7 +83,7 @@ internal sealed class StandInProgram(Terminal terminal, Func<string, string?> ge
         if (call.OptionWithoutValue is { } option) throw new CommandFailure(ExitCode.Usage, $"{option} needs a value");
         if (call.Tool == "ha_logger") return RunHaLogger(call);
         if (call.Operands is [var operand, ..]) throw new CommandFailure(ExitCode.Usage, $"'{operand}' is no option");
-        if (call.UnsupportedForm is { } form) throw new UnsupportedCall(form);
+        if (call.UnsupportedCombination is { } form) throw new UnsupportedCall(form);
         if (call.Tool == "crm_diff" && !call.Has("version")) return CibPatch.Diff(call, terminal.Output);
 
         var attributes = new AttributeTools(call, store, _caller, terminal.Output, cancellation);

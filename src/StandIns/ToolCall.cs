@@ -46,7 +46,7 @@ internal sealed class ToolCall
     /// The text for an <see cref="UnsupportedCall"/> if the options are all known, but the stand-in does not support
     /// their combination. Null if the call is supported. <c>ToString()</c> lists the tool and its options.
     /// </summary>
-    public string? UnsupportedForm => Tool switch
+    public string? UnsupportedCombination => Tool switch
     {
         _ when Has("version") => null,
         "crm_mon" when this["output-as"] is not (null or "xml" or "text") => "crm_mon --output-as without xml or text",

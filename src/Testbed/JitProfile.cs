@@ -15,12 +15,12 @@ internal static class JitProfile
     public const string Variable = "DOTNET_TieredPGO";
 
     /// <summary>Roughly the number of minutes after which PGO pays for itself.</summary>
-    private const int LongMinutes = 2;
+    private const int MinMinutesForPgo = 2;
 
     /// <summary>
     /// The number of runs from which PGO is used. A run takes from 10 ms to a second, so this is a compromise.
     /// </summary>
-    private const int LongRuns = 2000;
+    private const int MinRunsForPgo = 2000;
 
     /// <summary>
     /// The assumed number of seeds per scenario if the command line gives none. Most scenarios have 50, but their runs
@@ -41,7 +41,7 @@ internal static class JitProfile
         if (parsed.Errors.Count > 0) return false;
         // The benchmark reports the speed of a long search, and the matrix is a long search.
         if (parsed.CommandResult.Command.Name is "bench" or "matrix") return true;
-        if (GetExplicitOption<double?>(parsed, "--minutes") is { } minutes) return minutes >= LongMinutes;
+        if (GetExplicitOption<double?>(parsed, "--minutes") is { } minutes) return minutes >= MinMinutesForPgo;
         if (GetExplicitOption<bool>(parsed, "--exhaustive")) return true;
         var runsManySeeds = parsed.CommandResult.Command.Options.Any(each => each.Name is "--seeds" or "--runs");
         if (!runsManySeeds) return false;
@@ -50,7 +50,7 @@ internal static class JitProfile
         var seedSet = GetExplicitOption<SeedSet>(parsed, "--seeds") ?? GetExplicitOption<SeedSet>(parsed, "--seed");
         var seeds = seedSet?.Count ?? (ulong)(GetExplicitOption<int?>(parsed, "--runs") ?? DefaultSeeds);
         var shard = GetExplicitOption<Shard>(parsed, "--shard") ?? Shard.Whole;
-        return shard.CountSeeds(seeds) * CountFiles(parsed) >= LongRuns;
+        return shard.CountSeeds(seeds) * CountFiles(parsed) >= MinRunsForPgo;
     }
 
     /// <summary>Restarts this process with PGO enabled.</summary>

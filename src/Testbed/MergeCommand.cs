@@ -39,7 +39,7 @@ internal static class MergeCommand
                     throw new CommandFailure(ExitCode.Usage, $"a rehearsal has no remarks: leave out {strict.Name}");
                 var parts = ReadShards(
                     paths, path => CampaignFile.Read(path, FaultMatrix.FormatName, MatrixOutput.Read),
-                    MatrixOutput.ShardOf, MatrixOutput.FindDifference);
+                    MatrixOutput.GetShard, MatrixOutput.FindDifference);
                 var output = new MatrixOutput(
                     parsed.GetValue(format), folder, ReportOptions.DefaultTimelines, Environment.ProcessorCount);
                 return Task.FromResult(output.Write(MatrixOutput.Merge(parts), terminal, stop));
@@ -68,15 +68,17 @@ internal static class MergeCommand
         var shards = new SortedList<int, T>();
         foreach (var path in paths)
         {
-            var part = read(path);
+            var shardResult = read(path);
 
             // Compare each shard with one that was read before. The first one is compared with itself.
-            var first = shards.Values.FirstOrDefault(part);
-            var shard = shardOf(part);
-            if (shard.Count != shardOf(first).Count)
-                throw CreateMismatchError(path, $"this is shard {shard}, and the others are of {shardOf(first).Count}");
-            if (findDifference(first, part) is { } difference) throw CreateMismatchError(path, difference);
-            if (!shards.TryAdd(shard.Index, part)) throw CreateMismatchError(path, $"shard {shard} is there twice");
+            var reference = shards.Values.FirstOrDefault(shardResult);
+            var shard = shardOf(shardResult);
+            if (shard.Count != shardOf(reference).Count)
+                throw CreateMismatchError(
+                    path, $"this is shard {shard}, and the others are of {shardOf(reference).Count}");
+            if (findDifference(reference, shardResult) is { } difference) throw CreateMismatchError(path, difference);
+            if (!shards.TryAdd(shard.Index, shardResult))
+                throw CreateMismatchError(path, $"shard {shard} is there twice");
         }
 
         var count = shardOf(shards.Values[0]).Count;

@@ -28,10 +28,10 @@ public sealed class ClusterTest
     /// Creates a test for applications (clients of Ocf) instead of components. Their runs share one process, so they
     /// execute one at a time.
     /// </summary>
-    internal ClusterTest(TestbedSlice programs)
+    internal ClusterTest(TestbedSlice applicationSlice)
     {
-        _testbed = StandardTestbed.Testbed.With(programs);
-        _applicationSlice = programs;
+        _testbed = StandardTestbed.Testbed.With(applicationSlice);
+        _applicationSlice = applicationSlice;
     }
 
     /// <summary>Called for each run of a seed sweep.</summary>

@@ -58,7 +58,8 @@ public sealed class LivePageTests(Browser browser)
         var placed = Healthy.Ordering(1, "start", "res2", "node2", "no free node has a better score; node1 is locked")
             .Ordering(1, "start", "res3", "node3", "an operator moved it there");
         await using var site =
-            new MonitorSite(placed with { Reasons = SnapshotReader.ReasonsOf(placed.Status, [.. placed.Actions]) });
+            new MonitorSite(
+                placed with { Reasons = SnapshotReader.ExplainPlacements(placed.Status, [.. placed.Actions]) });
         await using var window = await site.OpenAsync(browser);
         Assert.Equal(
             ["", "when placed on node2: node1 is locked", "when placed on node3: an operator moved it there"],

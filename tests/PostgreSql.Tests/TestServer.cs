@@ -10,7 +10,7 @@ internal sealed class TestServer : IDisposable
     public TestServer(string programs)
     {
         Paths = new ServerPaths(programs, _root.At("data"), _root.At("data/postgresql.conf"));
-        Directory.CreateDirectory(Paths.Home);
+        Directory.CreateDirectory(Paths.AgentFolder);
         if (Environment.IsPrivilegedProcess) new ServerPrograms(Paths).Run("chown", "-R", "postgres", _root.Path);
         Run("initdb", "--no-sync", "--wal-segsize=1", "--auth=trust", "-U", "postgres", "-D", Paths.Data);
         File.AppendAllText(Paths.Config, $"""

@@ -49,13 +49,13 @@ internal sealed class CreateResourceCommand(Argument<string[]> settings, Termina
         var isUnchecked = parsed.GetValue(_unchecked);
         var checksParameters = !isUnchecked && !parsed.GetValue<bool>("--force");
         using var bench = new AgentBench(parsed.GetValue(_agentRoot));
-        var described = await DescribeAsync(bench, parsed.GetRequiredValue(_agent), checksParameters, isUnchecked);
-        var agent = described?.Agent.ToString() ?? parsed.GetRequiredValue(_agent);
-        if (checksParameters && described is { Agent.IsService: false })
+        var describedAgent = await DescribeAsync(bench, parsed.GetRequiredValue(_agent), checksParameters, isUnchecked);
+        var agent = describedAgent?.Agent.ToString() ?? parsed.GetRequiredValue(_agent);
+        if (checksParameters && describedAgent is { Agent.IsService: false })
         {
             // The agent's parameters come first, before keywords such as 'op' and 'meta'.
             var parameters = AgentArguments.ParseParameters([.. words.TakeWhile(each => each.Contains('='))]);
-            AgentArguments.CheckParameters(described, parameters, terminal);
+            AgentArguments.CheckParameters(describedAgent, parameters, terminal);
         }
 
         if (parsed.GetValue<bool>("--dry-run")) terminal.MayPrompt = false;
@@ -64,8 +64,8 @@ internal sealed class CreateResourceCommand(Argument<string[]> settings, Termina
         if (parsed.GetValue(_disabled)) words = [.. words, "--disabled"];
         if (parsed.GetValue(_group) is { } group) words = [.. words, "--group", group];
         words = ["create", id, agent, .. words, .. _position.ToArguments(parsed)];
-        var timeouts = described is { Description: { } description }
-            ? AdvisedTimeouts.ForNewResource(described.Agent, description)
+        var timeouts = describedAgent is { Description: { } description }
+            ? AdvisedTimeouts.ForNewResource(describedAgent.Agent, description)
             : [];
         return (new PcsResourceEdit(words) { AdvisedTimeouts = [.. timeouts] }, id);
     }
@@ -80,7 +80,7 @@ internal sealed class CreateResourceCommand(Argument<string[]> settings, Termina
         var run = await bench.RunAsync(new AgentInvocation(service, id, "validate-all", AgentBench.UsualTimeout));
         if (!run.HasExited(AgentVerdict.NotInstalled)) return;
         var harm = $"not start it on this node ({run}), and stop its group if no other node can";
-        Previews.Confirm($"create {id}", [new Consequence(Consequence.Outage, harm, IsHarmful: true)], terminal);
+        DryRunRunner.Confirm($"create {id}", [new Consequence(Consequence.Outage, harm, IsHarmful: true)], terminal);
     }
 
     /// <summary>

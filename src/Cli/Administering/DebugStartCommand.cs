@@ -13,21 +13,22 @@ internal static class DebugStartCommand
 {
     public static Command Create(Terminal terminal)
     {
-        var id = new Argument<string>("RESOURCE") { Description = "Its id" };
+        var resourceArgument = new Argument<string>("RESOURCE") { Description = "Its id" };
         var socket = LocalNode.SocketOption();
-        var agents = AgentArguments.RootOption();
-        id.CompleteResources();
+        var agentRootOption = AgentArguments.RootOption();
+        resourceArgument.CompleteResources();
         var dryRun = ChangeCommand.DryRunOption();
         var command = new Command("debug-start", "Start a resource by hand on this machine, to see why it fails")
         {
-            id, socket, agents, dryRun,
+            resourceArgument, socket, agentRootOption, dryRun,
         };
         command.SetAction(async (parsed, stop) =>
         {
             var cluster = new RunningCluster(parsed.GetValue(socket), LocalNode.Timeout, stop);
             var config =
-                ConfigurationApplier.Read((await cluster.ReadAsync()).File, "the running configuration").Cluster;
-            var name = parsed.GetRequiredValue(id);
+                ConfigurationApplier.ParseClusterFile(
+                    (await cluster.ReadAsync()).File, "the running configuration").Cluster;
+            var name = parsed.GetRequiredValue(resourceArgument);
             var index = config.FindResource(name);
             if (index < 0) throw new CommandFailure(ExitCode.NoSuchObject, $"there is no resource '{name}'");
             EnsureSafeToStart(config, name, await LocalNode.StatusAsync(parsed.GetValue(socket), stop));
@@ -40,9 +41,9 @@ internal static class DebugStartCommand
                 return ExitCode.Success;
             }
 
-            using var bench =
-                new AgentBench(parsed.GetValue(agents)) { Variables = config.Properties.AgentEnvironment };
-            var run = await bench.RunAsync(new AgentInvocation(agent, name, "start", resource.StartTimeout)
+            using var agentRunner =
+                new AgentBench(parsed.GetValue(agentRootOption)) { Variables = config.Properties.AgentEnvironment };
+            var run = await agentRunner.RunAsync(new AgentInvocation(agent, name, "start", resource.StartTimeout)
             {
                 Parameters = resource.Parameters,
                 // No cgroup, because the node would not be able to find one that this command creates.

@@ -13,12 +13,12 @@ namespace Ocf.Cli;
 internal static class EditCommand
 {
     /// <param name="buildEdit">Returns the edit to make, and the resource or group that it concerns, if any.</param>
-    /// <param name="skipsAgents">The command's option, if it has one, that skips the checks by the agents.</param>
-    /// <param name="finish">Waits for any further steps that the change needs.</param>
+    /// <param name="skipAgentsOption">The command's option, if it has one, that skips the checks by the agents.</param>
+    /// <param name="awaitFurtherSteps">Waits for any further steps that the change needs.</param>
     public static Command Create(
         string name, string description, Argument[] arguments, Terminal terminal,
-        Func<ParseResult, ValueTask<(FileEdit Edit, string? Subject)>> buildEdit, Option<bool>? skipsAgents = null,
-        Func<RunningCluster, Task>? finish = null)
+        Func<ParseResult, ValueTask<(FileEdit Edit, string? Subject)>> buildEdit, Option<bool>? skipAgentsOption = null,
+        Func<RunningCluster, Task>? awaitFurtherSteps = null)
     {
         var socket = LocalNode.SocketOption();
         var timeout = SecondsOption.Create("--timeout", "Seconds to wait for the cluster");
@@ -27,8 +27,8 @@ internal static class EditCommand
         var force = ConfigCommand.ForceOption();
         var command = new Command(name, description) { socket, timeout, dryRun, noWait, force };
         foreach (var argument in arguments) command.Add(argument);
-        command.SetAction((parsed, stop) => AppliedChange.RunAsync(
-            new RunningCluster(parsed.GetValue(socket), TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop),
+        command.SetAction((parsed, cancellation) => AppliedChange.RunAsync(
+            new RunningCluster(parsed.GetValue(socket), TimeSpan.FromSeconds(parsed.GetValue(timeout)), cancellation),
             async cluster =>
             {
                 var (fileEdit, subject) = await buildEdit(parsed);
@@ -38,7 +38,7 @@ internal static class EditCommand
                 {
                     IsForced = parsed.GetValue(force),
                     IsDryRun = parsed.GetValue(dryRun),
-                    SkipsAgents = skipsAgents is not null && parsed.GetValue(skipsAgents),
+                    SkipsAgents = skipAgentsOption is not null && parsed.GetValue(skipAgentsOption),
                 });
                 // Read the status before the edit, so that older failures are not blamed on the edit. The status also
                 // resolves a clone's name in Pacemaker's style, such as db-clone.
@@ -47,10 +47,10 @@ internal static class EditCommand
                 // The change is null after a dry run.
                 var change = await applier.EditAsync(file => ApplyAndPrintNotes(fileEdit, file, terminal));
                 if (change is null || parsed.GetValue(noWait)) return;
-                if (finish is not null) await finish(cluster);
+                if (awaitFurtherSteps is not null) await awaitFurtherSteps(cluster);
                 // Null if all is as requested; otherwise a reason why, for example, the resource does not run.
-                var shortfall = await change.AwaitCarriedOutAsync(subject, statusBefore);
-                terminal.Output.WriteLine(shortfall is null ? "done" : $"done, but {shortfall}");
+                var unmetReason = await change.WaitForOutcomeAsync(subject, statusBefore);
+                terminal.Output.WriteLine(unmetReason is null ? "done" : $"done, but {unmetReason}");
             }));
         return command;
     }

@@ -40,23 +40,24 @@ internal static class PcsResourceCommand
 
     /// <summary>Creates a command that passes its words, in pcs syntax, to an edit of the cluster file.</summary>
     /// <param name="phrase">The words of the command in pcs, such as "group add". The last is the name here.</param>
-    /// <param name="subject">The name of the first argument, which identifies a resource or group.</param>
-    /// <param name="rest">The name and description of the remaining arguments.</param>
+    /// <param name="idArgumentName">The name of the first argument, which identifies a resource or group.</param>
+    /// <param name="remainingArguments">The name and description of the remaining arguments.</param>
     private static Command Create(
-        string phrase, string description, string subject, (string Name, string Description) rest, Terminal terminal,
+        string phrase, string description, string idArgumentName, (string Name, string Description) remainingArguments,
+        Terminal terminal,
         GroupPosition? position = null)
     {
-        var id = new Argument<string>(subject) { Description = "Its id" };
-        var words = new Argument<string[]>(rest.Name)
+        var id = new Argument<string>(idArgumentName) { Description = "Its id" };
+        var words = new Argument<string[]>(remainingArguments.Name)
         {
-            Description = rest.Description, Arity = ArgumentArity.ZeroOrMore,
+            Description = remainingArguments.Description, Arity = ArgumentArity.ZeroOrMore,
         };
         id.CompleteResources();
         var verbs = phrase.Split(' ');
         var name = ""; // The id from the command line. Read sets it before 'finish' runs.
         Func<RunningCluster, Task>? finish = null;
         if (phrase == "promotable") finish = cluster => WarnIfNotPromotedAsync(cluster, name, terminal);
-        return EditCommand.Create(verbs[^1], description, [id, words], terminal, Read, finish: finish);
+        return EditCommand.Create(verbs[^1], description, [id, words], terminal, Read, awaitFurtherSteps: finish);
 
         // Returns the edit, and the resource or group for which the command then waits; null for none.
         ValueTask<(FileEdit Edit, string? Subject)> Read(ParseResult parsed)

@@ -16,7 +16,7 @@ internal static class ResourceCommand
         foreach (var kind in OperatorActionKind.All)
             if (kind.Subject != OperatorSubject.Node)
                 command.Add(ChangeCommand.Create(kind, terminal));
-        foreach (var each in ConfiguredResource.CreateCommands(terminal)) command.Add(each);
+        foreach (var each in ResourceEditCommands.CreateCommands(terminal)) command.Add(each);
         foreach (var each in PcsResourceCommand.CreateCommands(terminal)) command.Add(each);
         command.Add(AgentCommand.CreateInfo("describe", terminal));
         command.Add(ResourceTextCommands.CreateShow(terminal));

@@ -23,9 +23,9 @@ internal static class ResourceTextCommands
             id, LocalNode.SocketOption(), format,
         };
         command.Aliases.Add("config");
-        command.SetAction(async (parsed, stop) =>
+        command.SetAction(async (parsed, cancellation) =>
         {
-            var text = await ReadTextAsync(parsed, parsed.GetValue(id), stop);
+            var text = await ReadTextAsync(parsed, parsed.GetValue(id), cancellation);
             terminal.Output.Write(parsed.GetValue(format) == "json" ? ClusterList.AsJson(text) + "\n" : text);
         });
         return command;
@@ -43,9 +43,10 @@ internal static class ResourceTextCommands
         var command = EditCommand.Create(
             "edit", "Change a resource in $VISUAL, $EDITOR or vi", [id], terminal, parsed =>
                 new((new ReplaceResource(parsed.GetRequiredValue(id), original, edited, path), parsed.GetValue(id))));
-        return command.WrapAction(async (parsed, apply, stop) =>
+        return command.WrapAction(async (parsed, apply, cancellation) =>
         {
-            original = await ReadTextAsync(parsed, parsed.GetValue(id), stop) + "# Comments here are not saved.\n";
+            original =
+                await ReadTextAsync(parsed, parsed.GetValue(id), cancellation) + "# Comments here are not saved.\n";
             edited = original;
             var editor = FindEditor();
             // Use a folder that only its owner can enter, because parameters may be passwords.
@@ -54,7 +55,7 @@ internal static class ResourceTextCommands
             path = Path.Combine(folder.FullName, "resource.yaml");
             try
             {
-                await File.WriteAllTextAsync(path, original, stop);
+                await File.WriteAllTextAsync(path, original, cancellation);
                 // The shell runs the editor, because its setting may contain arguments.
                 var code = ChildProcess.Run("/bin/sh", "-c", $"{editor} \"$1\"", "sh", path);
                 if (code != 0)
@@ -82,9 +83,9 @@ internal static class ResourceTextCommands
         return "vi";
     }
 
-    private static async Task<string> ReadTextAsync(ParseResult parsed, string? id, CancellationToken stop)
+    private static async Task<string> ReadTextAsync(ParseResult parsed, string? id, CancellationToken cancellation)
     {
-        var cluster = new RunningCluster(parsed.GetValue<string?>("--socket"), LocalNode.Timeout, stop);
+        var cluster = new RunningCluster(parsed.GetValue<string?>("--socket"), LocalNode.Timeout, cancellation);
         var file = Encoding.UTF8.GetString((await cluster.ReadAsync()).File);
         return ResourceText.Format(file, id, out var fault)
             ?? throw new CommandFailure(ExitCode.NoSuchObject, $"{fault?.Text}");

@@ -20,7 +20,7 @@ internal sealed class AgentStopwatch(
     /// The pause between rounds. The ports of a stopped resource may stay in use briefly, which would not affect a
     /// start on another node.
     /// </summary>
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan PauseBetweenRounds = TimeSpan.FromSeconds(1);
 
     /// <summary>How long after a start the monitor may take to find the resource.</summary>
     private static readonly TimeSpan SettleTimeout = TimeSpan.FromSeconds(5);
@@ -70,7 +70,7 @@ internal sealed class AgentStopwatch(
         {
             Start.Add(await CallAsync("start", TimeSpan.Zero));
             await WaitUntilRunningAsync();
-            for (var watched = 0; watched < MonitorsPerRound; watched++)
+            for (var monitorCount = 0; monitorCount < MonitorsPerRound; monitorCount++)
                 Monitor.Add(await CallAsync("monitor", MonitorInterval));
             if (HasRoles)
             {
@@ -79,7 +79,7 @@ internal sealed class AgentStopwatch(
             }
 
             Stop.Add(await CallAsync("stop", TimeSpan.Zero));
-            if (i + 1 < rounds) await Task.Delay(Pause, CancellationToken.None);
+            if (i + 1 < rounds) await Task.Delay(PauseBetweenRounds, CancellationToken.None);
         }
     }
 
@@ -116,7 +116,7 @@ internal sealed class ActionTimes(string action)
     /// The distance from the median to the 99th percentile of a normal distribution, in hundredths of a standard
     /// deviation.
     /// </summary>
-    private const int DeviationsToTail = 233;
+    private const int P99HundredthsOfDeviation = 233;
 
     private readonly List<TimeSpan> _times = [];
 
@@ -137,7 +137,7 @@ internal sealed class ActionTimes(string action)
     {
         get
         {
-            var standardDeviation = (P99 - Median) * 100 / DeviationsToTail;
+            var standardDeviation = (P99 - Median) * 100 / P99HundredthsOfDeviation;
             return new(DistributionKind.Normal, Round(Median), Round(standardDeviation));
         }
     }

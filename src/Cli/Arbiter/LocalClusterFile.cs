@@ -27,7 +27,7 @@ internal static class LocalClusterFile
                     ExitCode.NoSuchObject, $"there is no file {path}; run this on a node, or give --config");
             try
             {
-                run(parsed, path, ConfigurationApplier.Read(File.ReadAllBytes(path), path));
+                run(parsed, path, ConfigurationApplier.ParseClusterFile(File.ReadAllBytes(path), path));
             }
             catch (Exception exception) when (exception is ConfigurationFault or IOException)
             {

@@ -34,7 +34,7 @@ internal static class RotateKeyCommand
     private static async Task RunAsync(
         RunningCluster cluster, string? newKey, bool isForced, bool isDryRun, Terminal terminal)
     {
-        var file = ConfigurationApplier.Read((await cluster.ReadAsync()).File, "the running configuration");
+        var file = ConfigurationApplier.ParseClusterFile((await cluster.ReadAsync()).File, "the running configuration");
         // A cluster file names a previous key only while a rotation is unfinished, in which case this resumes it.
         var oldKey = file.FormerKeyFile == "" ? file.KeyFile : file.FormerKeyFile;
         var isResuming = oldKey != file.KeyFile;
@@ -44,20 +44,23 @@ internal static class RotateKeyCommand
         var decision = await new ProcedureClient(cluster, goal, isForced).RunAsync(isDryRun);
         foreach (var each in decision.Objections) terminal.Error.WriteLine($"warning: {each.Why}");
         var status = await cluster.StatusAsync();
-        var nodes = string.Join(", ", from each in status.Nodes where each.IsMember select each.Name);
+        var memberNames = string.Join(", ", from each in status.Nodes where each.IsMember select each.Name);
         if (isDryRun)
         {
-            PrintDryRun(file, newKey, nodes, terminal);
+            PrintDryRun(file, newKey, memberNames, terminal);
             return;
         }
 
         // Read the configuration again, because it now names the new key.
-        var key = ConfigurationApplier.Read((await cluster.ReadAsync()).File, "the running configuration").KeyFile;
-        terminal.Output.WriteLine($"done: the key of {nodes} is {key}");
+        var key = ConfigurationApplier.ParseClusterFile(
+            (await cluster.ReadAsync()).File, "the running configuration").KeyFile;
+        terminal.Output.WriteLine($"done: the key of {memberNames} is {key}");
     }
 
-    /// <summary>Prints the steps of the rotation. <paramref name="newKey"/> is null if a key is to be generated.</summary>
-    private static void PrintDryRun(ClusterFile file, string? newKey, string nodes, Terminal terminal)
+    /// <summary>
+    /// Prints the steps of the rotation. <paramref name="newKey"/> is null if a key is to be generated.
+    /// </summary>
+    private static void PrintDryRun(ClusterFile file, string? newKey, string memberNames, Terminal terminal)
     {
         var steps = new List<string>();
         // With a previous key, a rotation is unfinished, and only its last step remains.
@@ -65,7 +68,7 @@ internal static class RotateKeyCommand
         var startsNewRotation = oldKey == "" && newKey != file.KeyFile;
         if (startsNewRotation)
         {
-            if (newKey is null) steps.Add($"store a new key on {nodes}");
+            if (newKey is null) steps.Add($"store a new key on {memberNames}");
             oldKey = file.KeyFile;
             steps.Add($"accept {newKey ?? "it"} beside {oldKey}");
         }

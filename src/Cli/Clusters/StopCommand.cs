@@ -35,12 +35,12 @@ internal static class StopCommand
                 throw new CommandFailure(
                     ExitCode.Usage, $"{Name}: add --all to stop every node, or stop one with 'ocf node leave'");
             var path = LocalNode.ResolveSocketPath(parsed.GetValue(socket));
-            var previews = new Previews(Name, path, terminal, stop);
+            var previews = new DryRunRunner(Name, path, terminal, stop);
             if (parsed.GetValue(dryRun))
             {
                 // Omit resources that are left running from the steps. They are printed as a consequence.
                 var preview = await previews.GetAsync(new PreviewStop());
-                Previews.Print(Name, preview with { Steps = [.. preview.Steps.Where(IsAction)] }, terminal);
+                DryRunRunner.Print(Name, preview with { Steps = [.. preview.Steps.Where(IsAction)] }, terminal);
                 return ExitCode.Success;
             }
 
@@ -64,7 +64,8 @@ internal static class StopCommand
     /// Waits for the cluster to stop. Meanwhile it warns of any failed resource stop, whether that failed before the
     /// command or during it.
     /// </summary>
-    private static async Task WatchAsync(Task stopping, Previewed? initialPreview, Previews previews, Terminal terminal)
+    private static async Task WatchAsync(
+        Task stopping, Previewed? initialPreview, DryRunRunner previews, Terminal terminal)
     {
         var warned = new HashSet<Consequence>();
         for (var latest = initialPreview; ; latest = await previews.TryGetAsync(new PreviewStop()))

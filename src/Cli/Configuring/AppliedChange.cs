@@ -27,13 +27,13 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
             cluster.Stop);
 
     /// <summary>Returns when this node runs the revision, in a quorate view whose members agree on it.</summary>
-    public async Task AwaitInForceAsync()
+    public async Task WaitUntilInForceAsync()
     {
         var progress = await cluster.Client.Configuration.WaitForAsync(revision, cluster.RemainingTime, cluster.Stop);
         if (progress.Obstacle is { } why)
             throw new CommandFailure(
                 progress.HasFailed ? ExitCode.Unsatisfied : ExitCode.Timeout, $"the change is committed, but {why}");
-        while (!await IsQuorateAsync())
+        while (!await IsQuorateAndCompleteAsync())
         {
             if (cluster.IsOverdue)
                 throw new CommandFailure(
@@ -49,7 +49,7 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
     /// Any other reason why the subject is not in its desired state or, without a subject, why a changed resource does
     /// not run. Null if there is none.
     /// </returns>
-    public async Task<string?> AwaitCarriedOutAsync(string? subject, ClusterStatus? before = null)
+    public async Task<string?> WaitForOutcomeAsync(string? subject, ClusterStatus? before = null)
     {
         await AwaitSettledAsync();
         var status = await cluster.StatusWithFactsAsync();
@@ -154,7 +154,7 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
     /// Returns whether the node is quorate and has a complete status. A lost connection is not an error, because a node
     /// that unfences itself at a new device restarts once more.
     /// </summary>
-    private async Task<bool> IsQuorateAsync()
+    private async Task<bool> IsQuorateAndCompleteAsync()
     {
         try
         {

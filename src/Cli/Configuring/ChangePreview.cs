@@ -18,9 +18,9 @@ internal static class ChangePreview
     {
         // Null would mean that the command always changes something, but applying a file may change nothing.
         terminal.DryRun.WouldChange ??= false;
-        terminal.DryRun.Refusals.AddRange(RefusalsOf(decision, options));
+        terminal.DryRun.Refusals.AddRange(ListRefusals(decision, options));
         if (decision.Outcome != ChangeOutcome.Unchanged)
-            Previews.Print(Heading, await GetPreviewAsync(cluster, file, decision), terminal);
+            DryRunRunner.Print(Heading, await GetPreviewAsync(cluster, file, decision), terminal);
     }
 
     /// <summary>
@@ -35,9 +35,9 @@ internal static class ChangePreview
             var decision = await cluster.Client.Configuration.ChangeAsync(
                 file, expectedRevision, options with { IsDryRun = true, Timeout = cluster.RemainingTime },
                 cluster.Stop);
-            if (decision.Outcome == ChangeOutcome.Unchanged || RefusalsOf(decision, options).Any()) return;
+            if (decision.Outcome == ChangeOutcome.Unchanged || ListRefusals(decision, options).Any()) return;
             var consequences = (await GetPreviewAsync(cluster, file, decision)).Consequences;
-            Previews.Confirm(Heading, consequences, terminal);
+            DryRunRunner.Confirm(Heading, consequences, terminal);
 
             // A harmful change has prompted the user, whose time to answer must not count against the timeout.
             if (consequences.Any(each => each.IsHarmful)) cluster.RestartTimeout();
@@ -49,7 +49,7 @@ internal static class ChangePreview
     }
 
     /// <summary>Returns the reasons why the change would be refused, without those that --force overrides.</summary>
-    private static IEnumerable<string> RefusalsOf(ChangeDecided decision, ChangeOptions options) =>
+    private static IEnumerable<string> ListRefusals(ChangeDecided decision, ChangeOptions options) =>
         decision.Outcome == ChangeOutcome.Outdated
             ? ["another change came first"]
             : from each in decision.Objections where !(each.CanBeForced && options.IsForced) select each.Why;

@@ -85,7 +85,7 @@ internal static class ConfigCommand
             // and not from the running file, which may be an edit that still names a retired key.
             var latest = history.Last().Value?.File ?? running;
             var withCurrentKeys = KeyChanges.KeepKeys(latest, earlier, terminal);
-            return KeepModes(running, withCurrentKeys, Scenarios.CommandedModes.PreserveModesInRollback, terminal);
+            return CarryOverModes(running, withCurrentKeys, Scenarios.CommandedModes.PreserveModesInRollback, terminal);
         };
     }
 
@@ -99,11 +99,11 @@ internal static class ConfigCommand
     /// Waits for the change to be carried out, but only warns if that takes too long. Scripts expect success once a
     /// file is in force, however long its resources take to start.
     /// </summary>
-    private static async Task AwaitCarriedOutOrWarnAsync(AppliedChange change, Terminal terminal)
+    private static async Task AwaitCarriedOutOrWarnAsync(AppliedChange appliedChange, Terminal terminal)
     {
         try
         {
-            if (await change.AwaitCarriedOutAsync(subject: null) is { } shortfall)
+            if (await appliedChange.WaitForOutcomeAsync(subject: null) is { } shortfall)
                 terminal.Error.WriteLine($"warning: the change is in force, but {shortfall}");
         }
         catch (CommandFailure fault) when (fault.ExitCode == ExitCode.Indeterminate)
@@ -116,7 +116,7 @@ internal static class ConfigCommand
     /// Returns the new file with the modes of the running file, and prints each mode that this overrides. The node
     /// would merge the modes anyway, but merging them here makes the printed difference and steps accurate.
     /// </summary>
-    private static byte[] KeepModes(
+    private static byte[] CarryOverModes(
         byte[] running, byte[] file, Func<string, string, string> mergeModes, Terminal terminal)
     {
         var text = Encoding.UTF8.GetString(file);
@@ -137,7 +137,8 @@ internal static class ConfigCommand
     {
         "json" => Scenarios.ClusterList.AsJson(Encoding.UTF8.GetString(running.File)) + "\n",
         "xml" =>
-            Pacemaker.CibWriter.Write(ConfigurationApplier.Read(running.File, "the running configuration").Cluster)
+            Pacemaker.CibWriter
+                .Write(ConfigurationApplier.ParseClusterFile(running.File, "the running configuration").Cluster)
                 + "\n",
         _ => RevisionHeader.Add(running.Revision, running.File),
     };
@@ -176,7 +177,7 @@ internal static class ConfigCommand
             var time = change.At.ToString("yyyy-MM-dd HH:mm:ss'Z'", CultureInfo.InvariantCulture);
             var runningNote = number == running ? ", which this node runs" : "";
             terminal.Output.WriteLine($"change {number}, {time}, by {change.By}{runningNote}");
-            var file = ConfigurationApplier.Read(change.File, $"change {number}");
+            var file = ConfigurationApplier.ParseClusterFile(change.File, $"change {number}");
             if (previous is not null)
                 foreach (var line in new ConfigurationDifference(previous.Cluster, file.Cluster).Lines)
                     terminal.Output.WriteLine($"  {line}");
@@ -188,7 +189,7 @@ internal static class ConfigCommand
     {
         // Parse the file before modes are added to it, so that errors give the line numbers of the file as written.
         var written = InputFiles.ReadBytes(path);
-        ConfigurationApplier.Read(written, path);
-        return KeepModes(running, written, Scenarios.CommandedModes.PreserveModes, terminal);
+        ConfigurationApplier.ParseClusterFile(written, path);
+        return CarryOverModes(running, written, Scenarios.CommandedModes.PreserveModes, terminal);
     }
 }

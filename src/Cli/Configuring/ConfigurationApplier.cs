@@ -20,7 +20,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
     private readonly HashSet<string> _warnings = [];
 
     /// <summary>Parses a cluster file, and fails the command with its errors if it is invalid.</summary>
-    public static ClusterFile Read(byte[] file, string name)
+    public static ClusterFile ParseClusterFile(byte[] file, string name)
     {
         var read = ClusterFileReader.Read(file, name);
         return read.Value ?? throw new CommandFailure(
@@ -42,7 +42,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         var (revision, file) = RevisionHeader.Split(newFileWithHeader, name);
         // The revision to replace is the one in the header. With --force or without a header, it is the running one.
         var expectedRevision = options.IsForced ? running.Revision : revision ?? running.Revision;
-        var next = Read(newFileWithHeader, name);
+        var next = ParseClusterFile(newFileWithHeader, name);
         var submitted = await SendAsync(running, file, next, expectedRevision);
         return await ReportAsync(submitted);
     }
@@ -54,7 +54,8 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         {
             var running = await cluster.ReadAsync();
             var file = edit(running.File);
-            var submitted = await SendAsync(running, file, Read(file, "the changed configuration"), running.Revision);
+            var submitted =
+                await SendAsync(running, file, ParseClusterFile(file, "the changed configuration"), running.Revision);
             if (submitted.Decision.Outcome != ChangeOutcome.Outdated || cluster.IsOverdue)
                 return await ReportAsync(submitted);
         }
@@ -65,7 +66,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
     /// </summary>
     public void ReportNewErrors(ClusterConfiguration current, ClusterConfiguration next)
     {
-        var errors = IntroducedError.Between(current, next);
+        var errors = IntroducedError.FindIntroduced(current, next);
         foreach (var error in errors)
         {
             if (error.IsRefused)
@@ -86,7 +87,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
     private static string Describe(AccessOptions access) =>
         $"{{read: '{access.Read}', use: '{access.Use}', administer: '{access.Administer}'}}";
 
-    private static IEnumerable<string> ManagedAndRunning(ClusterStatus status) =>
+    private static IEnumerable<string> GetManagedRunningIds(ClusterStatus status) =>
         from each in status.Resources
         where each.IsManaged && status.Nodes.Any(node => !node.IsInMaintenance && each.RunsOn.Contains(node.Name))
         select each.Id;
@@ -116,7 +117,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
     private async Task<SubmittedChange> SendAsync(
         ConfigurationRevision running, byte[] file, ClusterFile next, ulong expectedRevision)
     {
-        var current = Read(running.File, "the running configuration");
+        var current = ParseClusterFile(running.File, "the running configuration");
         if (!HasResourcesOrDevices(current.Cluster) && HasResourcesOrDevices(next.Cluster))
             await RefuseIfPacemakerRunsAsync();
         ReportNewErrors(current.Cluster, next.Cluster);
@@ -126,14 +127,14 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         // Note which outdated resources run before the change is sent, so that the report can say what happens to them.
         var status = difference.Outdated.Count == 0 ? null : await cluster.StatusAsync();
         string[] managedRunningIds =
-            status is null ? [] : [.. difference.Outdated.Intersect(ManagedAndRunning(status))];
+            status is null ? [] : [.. difference.Outdated.Intersect(GetManagedRunningIds(status))];
         var runningIds = status?.Resources.Where(each => each.RunsOn.Any()).Select(each => each.Id) ?? [];
         var decision = await cluster.Client.Configuration.ChangeAsync(
             file, expectedRevision, options with { Timeout = cluster.RemainingTime, Command = terminal.Command },
             cluster.Stop);
         return new SubmittedChange(file, current, next, difference, managedRunningIds, decision)
         {
-            Unmanaged = [.. difference.Outdated.Intersect(runningIds).Except(managedRunningIds)],
+            UnmanagedRunningIds = [.. difference.Outdated.Intersect(runningIds).Except(managedRunningIds)],
         };
     }
 
@@ -163,7 +164,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
             throw new CommandFailure(
                 outcome == ChangeOutcome.Invalid ? ExitCode.Usage : ExitCode.Unsatisfied, "nothing was changed");
         var change = new AppliedChange(cluster, revision, submitted.Difference);
-        await change.AwaitInForceAsync();
+        await change.WaitUntilInForceAsync();
         if (!isUnchanged) terminal.Output.WriteLine($"change {revision} is in force");
         return change;
     }
@@ -182,14 +183,14 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         if (lines.Count == 0) lines.Add("no setting differs from what this node runs");
 
         // Each section is one line, "label: resources", and is left out if it has no resources.
-        AddSection("reloads while it runs", [.. submitted.Active.Except(submitted.Stopped)]);
+        AddSection("reloads while it runs", [.. submitted.ManagedRunningIds.Except(submitted.StoppingIds)]);
 
         // A renamed resource looks like a deleted one. The map has the new id by the old one.
         var newIdByOldId = RenameDetector.FindRenames(current.Cluster.Resources, next.Cluster.Resources);
         var renamedWithoutRestart =
             current.Cluster.Resources
                 .Where(each => newIdByOldId.ContainsKey(each.Id) && !RenameDetector.RequiresRestart(each));
-        string[] stopped = [.. submitted.Stopped.Except(renamedWithoutRestart.Select(each => each.Id))];
+        string[] stopped = [.. submitted.StoppingIds.Except(renamedWithoutRestart.Select(each => each.Id))];
         string[] deleted = [.. stopped.Where(id => next.Cluster.FindResource(id) < 0 && !newIdByOldId.ContainsKey(id))];
 
         AddSection("is renamed, and restarts with its dependents if its agent knows it by the id",
@@ -200,7 +201,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
             current.Cluster.Orders.Count > 0 || current.Cluster.Groups.Any(each => each.Members.Count > 1);
         if (stopped.Length > 0 && hasOrdering)
             lines.Add("later members of their groups, and resources ordered after them, may stop too");
-        AddSection("unmanaged or in maintenance, so left running as before", submitted.Unmanaged);
+        AddSection("unmanaged or in maintenance, so left running as before", submitted.UnmanagedRunningIds);
         AddSection("is a systemd unit, which ignores its parameters",
         [
             .. from each in ChangeRules.FindRedefinedResources(current.Cluster, next.Cluster)
@@ -222,15 +223,16 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
     }
 
     /// <summary>A change that was sent to the cluster, with the cluster's decision on it.</summary>
-    /// <param name="Active">The outdated resources that were running and managed.</param>
+    /// <param name="ManagedRunningIds">The outdated resources that were running and managed.</param>
     private sealed record SubmittedChange(
-        byte[] File, ClusterFile Current, ClusterFile Next, ConfigurationDifference Difference, string[] Active,
+        byte[] File, ClusterFile Current, ClusterFile Next, ConfigurationDifference Difference,
+        string[] ManagedRunningIds,
         ChangeDecided Decision)
     {
         /// <summary>The outdated resources that were running, but are unmanaged or in maintenance.</summary>
-        public required string[] Unmanaged { get; init; }
+        public required string[] UnmanagedRunningIds { get; init; }
 
         /// <summary>The managed, running resources that must stop, as they cannot reload their parameters.</summary>
-        public string[] Stopped => [.. Active.Except(Decision.Reloadable)];
+        public string[] StoppingIds => [.. ManagedRunningIds.Except(Decision.Reloadable)];
     }
 }

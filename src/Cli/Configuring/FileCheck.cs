@@ -66,9 +66,9 @@ internal static class FileCheck
     {
         const int longestAuthor = 255;
         // The size that counts is that of the change as the cluster stores it, which is its text form.
-        var packed = new ConfigurationChange(DateTimeOffset.UnixEpoch, new string('x', longestAuthor), bytes);
+        var change = new ConfigurationChange(DateTimeOffset.UnixEpoch, new string('x', longestAuthor), bytes);
         var objections =
-            ChangeRules.CheckSize(file.Cluster, $"{packed}", ProtocolLevel.Newest, currentResourceCount: 0).ToList();
+            ChangeRules.CheckSize(file.Cluster, $"{change}", ProtocolLevel.Newest, currentResourceCount: 0).ToList();
         foreach (var each in objections)
             terminal.Error.WriteLine($"{path}: error: {each.Why}; 'ocf config apply' would refuse it, so shorten it");
         return objections.Count == 0;

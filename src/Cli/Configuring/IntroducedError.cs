@@ -18,31 +18,32 @@ internal sealed record IntroducedError(string Text, bool IsRefused)
     /// node itself checks the parameters of a changed resource. The running configuration is examined only if the new
     /// one has errors.
     /// </summary>
-    public static IReadOnlyList<IntroducedError> Between(ClusterConfiguration now, ClusterConfiguration next)
+    public static IReadOnlyList<IntroducedError> FindIntroduced(ClusterConfiguration running, ClusterConfiguration next)
     {
-        var errors = ErrorsIn(next).ToList();
+        var errors = FindErrors(next).ToList();
         if (errors.Count == 0) return [];
-        var existing = ErrorsIn(now).Select(each => (each.Kind, each.Mistake.Problem));
-        var added = errors.ExceptBy(existing, each => (each.Kind, each.Mistake.Problem))
+        var existing = FindErrors(running).Select(each => (each.Kind, each.Mistake.Problem));
+        var addedByIsRefused = errors.ExceptBy(existing, each => (each.Kind, each.Mistake.Problem))
             .Select(each => new IntroducedError(
                 $"{each.Mistake.Problem}; {each.Mistake.ClusterFileRemedy} [{each.Kind}]",
                 // The only certain harm is a resource that uses the address of a node.
                 IsRefused: each.Kind == AddressOfNode.Check.Kind))
             .ToLookup(each => each.IsRefused);
-        var refusals = added[true];
-        var warnings = added[false];
+        var refusals = addedByIsRefused[true];
+        var warnings = addedByIsRefused[false];
         List<IntroducedError> shown = [.. refusals, .. warnings.Take(MaxWarnings)];
-        var more = warnings.Count() - MaxWarnings;
-        if (more > 0)
+        var omittedCount = warnings.Count() - MaxWarnings;
+        if (omittedCount > 0)
             shown.Add(
-                new($"the change brings {HumanFormat.Count(more, "more error")}; see 'ocf doctor'", IsRefused: false));
+                new($"the change brings {HumanFormat.Count(omittedCount, "more error")}; see 'ocf doctor'",
+                    IsRefused: false));
         return shown;
     }
 
     /// <summary>
     /// Returns the errors of a configuration, except contradictory colocations, which the node itself objects to.
     /// </summary>
-    private static IEnumerable<(string Kind, Mistake Mistake)> ErrorsIn(ClusterConfiguration cluster) =>
+    private static IEnumerable<(string Kind, Mistake Mistake)> FindErrors(ClusterConfiguration cluster) =>
         ClusterDoctor.Examine(cluster, tools: null)
             .Where(each => each.Mistake.IsError && each.Kind != TogetherAndApart.Check.Kind);
 }

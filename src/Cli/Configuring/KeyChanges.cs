@@ -15,8 +15,9 @@ internal static class KeyChanges
     /// </summary>
     public static byte[] KeepKeys(byte[] running, byte[] earlier, Terminal terminal)
     {
-        var now = ConfigurationApplier.Read(running, "the running configuration");
-        if (Describe(now) == Describe(ConfigurationApplier.Read(earlier, "the earlier configuration"))) return earlier;
+        var now = ConfigurationApplier.ParseClusterFile(running, "the running configuration");
+        if (Describe(now) == Describe(ConfigurationApplier.ParseClusterFile(earlier, "the earlier configuration")))
+            return earlier;
         terminal.Output.WriteLine($"the key stays as it is: {Describe(now)}");
         var text = new SetKeyFiles(now.KeyFile, now.FormerKeyFile).Change(Encoding.UTF8.GetString(earlier), out _);
         return Encoding.UTF8.GetBytes(text ?? throw new InvalidOperationException("a valid file cannot be edited"));

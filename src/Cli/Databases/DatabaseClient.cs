@@ -54,7 +54,7 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
         var label = $"{command.Goal?.Word ?? "cancel"} {command.Resource}";
         try
         {
-            var previews = new Previews(label, socket, terminal, stop);
+            var previews = new DryRunRunner(label, socket, terminal, stop);
             var preview = await previews.GetAsync(new OrderDatabase(WithNewIdAndDate(command), IsDryRun: true));
             if (isDryRun) await PrintDryRunAsync(label, command, preview);
             else if (preview.IsSoAlready) terminal.Output.WriteLine($"{label}: nothing to change");
@@ -64,7 +64,7 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
         }
         catch (Exception) when (stop.IsCancellationRequested)
         {
-            throw Interruption(label, command.Resource);
+            throw CreateInterruptedFailure(label, command.Resource);
         }
     }
 
@@ -74,12 +74,12 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
         Date = (DateTime.UtcNow - DateTime.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond,
     };
 
-    private static CommandFailure Interruption(string label, string resource) => new(
+    private static CommandFailure CreateInterruptedFailure(string label, string resource) => new(
         ExitCode.Interrupted,
         $"{label}: interrupted, and not cancelled; see 'ocf status', and then repeat the command to follow it, or run "
         + $"'ocf database cancel {resource}'");
 
-    private static CommandFailure Refusal(string label, string why) =>
+    private static CommandFailure CreateRefusedFailure(string label, string why) =>
         new(ExitCode.Unsatisfied, $"{label}: refused, nothing was changed: {why}");
 
     /// <summary>
@@ -94,7 +94,7 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
             && (await ReadDatabaseAsync(command.Resource))?.Procedure is not { IsOpen: true, IsCheckOnly: false };
         if (canRunCheck && command.Goal is { Task: not DatabaseTask.Restart })
         {
-            var checkId = await BeginAsync(label, command with { IsCheckOnly = true });
+            var checkId = await SendCommandAsync(label, command with { IsCheckOnly = true });
             if (checkId is { } id)
             {
                 var finished = await FollowAsync(label, command.Resource, id, each => !each.IsOpen);
@@ -102,18 +102,18 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
             }
         }
 
-        Previews.Print(label, preview, terminal);
+        DryRunRunner.Print(label, preview, terminal);
     }
 
     private async Task CarryOutAsync(string label, DatabaseOrder command, Previewed preview)
     {
-        if (preview.Objection != "") throw Refusal(label, preview.Objection);
-        Previews.Confirm(label, preview.Consequences, terminal);
+        if (preview.Objection != "") throw CreateRefusedFailure(label, preview.Objection);
+        DryRunRunner.Confirm(label, preview.Consequences, terminal);
         // A real restore is harmful. A single harmless consequence means that this command repeats an earlier one, and
         // only follows that restore. Say so, because the operator may expect a new restore.
         if (command.Goal?.Task == DatabaseTask.Restore && preview.Consequences is [{ IsHarmful: false } repetition])
             terminal.Error.WriteLine($"{label}: the cluster will {repetition.Text}");
-        if (await BeginAsync(label, command) is not { } id)
+        if (await SendCommandAsync(label, command) is not { } id)
         {
             terminal.Output.WriteLine($"{label}: nothing to change");
             return;
@@ -133,7 +133,8 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
 
         // A failed upgrade stays open, because it cannot roll back by itself, so undo it. No client has written to the
         // new version, so nothing is lost.
-        if (procedure.IsOpen && await BeginAsync(label, command with { Goal = new(DatabaseTask.Undo) }) is { } undoId)
+        if (procedure.IsOpen
+            && await SendCommandAsync(label, command with { Goal = new(DatabaseTask.Undo) }) is { } undoId)
             await AwaitProcedureAsync(label, command.Resource, undoId);
         throw new CommandFailure(
             ExitCode.Unsatisfied, $"{label}: failed, and the database keeps its data: {procedure.Failure}");
@@ -143,11 +144,11 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
     /// Records in the cluster that the result of a restore was reported. Until then, repeating the command follows the
     /// finished restore instead of starting another.
     /// </summary>
-    private async Task MarkReportedAsync(string label, DatabaseOrder note)
+    private async Task MarkReportedAsync(string label, DatabaseOrder reportedCommand)
     {
         try
         {
-            await BeginAsync(label, note);
+            await SendCommandAsync(label, reportedCommand);
         }
         catch (CommandFailure)
         {
@@ -161,10 +162,10 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
     /// </summary>
     private async Task CancelAsync(string label, DatabaseOrder command, Previewed preview)
     {
-        if (preview.Objection != "") throw Refusal(label, preview.Objection);
+        if (preview.Objection != "") throw CreateRefusedFailure(label, preview.Objection);
         var procedureBefore = (await ReadDatabaseAsync(command.Resource))?.Procedure;
         var running = procedureBefore is { IsOpen: true } ? procedureBefore : null;
-        await BeginAsync(label, command);
+        await SendCommandAsync(label, command);
         // Wait briefly until the status no longer shows that procedure as open.
         var database = await ReadUntilAsync(
             command.Resource, each => each.Procedure is not { IsOpen: true } current || current.Id != running?.Id,
@@ -280,7 +281,7 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
 
     /// <summary>Sends the command to the cluster, and retries if it conflicts with another write.</summary>
     /// <returns>The id of the procedure that pursues the command's goal, or null if there is none.</returns>
-    private async Task<ulong?> BeginAsync(string label, DatabaseOrder command)
+    private async Task<ulong?> SendCommandAsync(string label, DatabaseOrder command)
     {
         for (var attempt = 0; attempt < MaxAttempts; attempt++, await Task.Delay(PollInterval, stop))
         {
@@ -296,7 +297,7 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
                         ? null
                         : (await ReadDatabaseAsync(command.Resource))?.Procedure?.Id;
                 case Previewed answer:
-                    throw Refusal(label, answer.Why + answer.Objection);
+                    throw CreateRefusedFailure(label, answer.Why + answer.Objection);
                 case StateChanged { Result.Outcome: StateOutcome.Done }:
                     return request.Order.Id;
                 // A conflict matches no case, and so leads to the next attempt.
@@ -306,7 +307,7 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
             }
         }
 
-        throw Refusal(label, "its copies keep changing; see 'ocf status'");
+        throw CreateRefusedFailure(label, "its copies keep changing; see 'ocf status'");
     }
 
     /// <summary>
@@ -321,7 +322,7 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
         var sinceSeen = Stopwatch.StartNew();
         for (; sinceSeen.Elapsed < ProgressInterval; await Task.Delay(PollInterval, stop))
         {
-            if (signals.Token.IsCancellationRequested) throw Interruption(label, resource);
+            if (signals.Token.IsCancellationRequested) throw CreateInterruptedFailure(label, resource);
             var status = await LocalNode.StatusWithFactsAsync(socket, explain: "", stop);
             if (FindDatabase(status, resource) is not { Procedure: { } procedure } database || procedure.Id != id)
                 continue;
@@ -384,7 +385,7 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
     private static string DescribeResult(DatabaseSummary database, ProcedureSummary procedure)
     {
         var primary = database.Copies.FirstOrDefault(each => each.Role == CopyRole.Primary);
-        string[] unfinished =
+        string[] copyWarnings =
         [
             .. from copy in database.Copies
                where copy.Phase is not (CopyPhase.Running or CopyPhase.Streaming)
@@ -394,7 +395,7 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
                select $"{copy.Node} has a {copy.Notes.First()}",
         ];
         var text = $"done{(primary is null ? "" : $", {primary.Node} is the primary")}";
-        if (unfinished is not []) text += $", but {string.Join("; ", unfinished)}";
+        if (copyWarnings is not []) text += $", but {string.Join("; ", copyWarnings)}";
         if (procedure.Result is { End: var end, LastCommit: var time })
         {
             text += $"\nrestored up to {DatabaseCopyFormatter.FormatLsn(end.Lsn)} on timeline {end.Timeline}";

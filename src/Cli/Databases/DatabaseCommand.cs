@@ -53,7 +53,9 @@ internal static partial class DatabaseCommand
         };
     }
 
-    /// <summary>Parses the TIME argument of <c>restore</c>: an LSN, a transaction id, a restore point or a time.</summary>
+    /// <summary>
+    /// Parses the TIME argument of <c>restore</c>: an LSN, a transaction id, a restore point or a time.
+    /// </summary>
     internal static DatabaseGoal ParseRestoreGoal(string text) => text.Split(':', 2) switch
     {
         ["lsn", var lsn] => DatabaseGoal.RestoreTo(new(RestoreTargetKind.Lsn, ParseLsn(lsn))),
@@ -97,13 +99,13 @@ internal static partial class DatabaseCommand
             ? id
             : throw new CommandFailure(ExitCode.Usage, $"'{text}' is no transaction id; write one such as xid:7311");
 
-    private static DatabaseGoal ParseUpgradeGoal(string text, string[] words)
+    private static DatabaseGoal ParseUpgradeGoal(string text, string[] pathAssignments)
     {
         if (!int.TryParse(text, CultureInfo.InvariantCulture, out var version)
             || version is < 1 or > ServerPlace.MaxVersion)
             throw new CommandFailure(ExitCode.Usage, $"'{text}' is no major version; write one such as 18");
         var pathsByKey = new Dictionary<string, string>();
-        foreach (var word in words)
+        foreach (var word in pathAssignments)
         {
             // The limit is in UTF-8 bytes, of which a character has at most four.
             const int maxPathLength = ServerPlace.MaxPath / 4;
@@ -125,8 +127,8 @@ internal static partial class DatabaseCommand
     }
 
     /// <summary>
-    /// Creates one subcommand. <paramref name="parseGoal"/> returns what the procedure should achieve, or null to cancel
-    /// it, and the node that the operator has named, if any.
+    /// Creates one subcommand. <paramref name="parseGoal"/> returns what the procedure should achieve, or null to
+    /// cancel it, and the node that the operator has named, if any.
     /// </summary>
     private static Command CreateProcedureCommand(
         string name, string description, Argument[] arguments, Terminal terminal,

@@ -26,7 +26,7 @@ internal static class ArmingCommands
             name, description, arguments: [], terminal,
             // An empty value removes the property. The edit concerns no particular resource, hence the null.
             buildEdit: _ => new((new SetProperties([$"fencing-disarmed={(disarms ? "true" : "")}"]), null)),
-            finish: cluster => AwaitAllNodesAsync(cluster, disarms));
+            awaitFurtherSteps: cluster => AwaitAllNodesAsync(cluster, disarms));
 
     /// <summary>
     /// Waits until every node that may be running reports the new state, because the operator pulls cables as soon as
@@ -36,12 +36,13 @@ internal static class ArmingCommands
     {
         while (true)
         {
-            var nodes = ListLaggingNodes(await cluster.StatusWithFactsAsync(), disarms);
-            if (nodes == "") return;
+            var laggingNodeNames = ListLaggingNodes(await cluster.StatusWithFactsAsync(), disarms);
+            if (laggingNodeNames == "") return;
             if (cluster.IsOverdue)
                 throw new CommandFailure(
                     ExitCode.Timeout,
-                    $"the change is committed, but fencing may still be {(disarms ? "armed" : "disarmed")} on {nodes}; "
+                    $"the change is committed, but fencing may still be {(disarms ? "armed" : "disarmed")} on "
+                    + $"{laggingNodeNames}; "
                     + "see 'ocf status'");
             await Task.Delay(PollInterval, cluster.Stop);
         }

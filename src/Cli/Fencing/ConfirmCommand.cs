@@ -51,8 +51,8 @@ internal static class ConfirmCommand
         // A preview needs quorum, a report from every member, and a node that is new enough to compute it.
         var canPreview = status is { IsQuorate: true, IsComplete: true, IsOfEarlierRelease: false };
         if (!canPreview) return;
-        var preview = await new Previews(label, socket, terminal, stop).GetAsync(new PreviewLoss(target));
-        Previews.Print(label, preview, terminal);
+        var preview = await new DryRunRunner(label, socket, terminal, stop).GetAsync(new PreviewLoss(target));
+        DryRunRunner.Print(label, preview, terminal);
     }
 
     /// <summary>Returns the warning for a confirmation that is given on a node without quorum.</summary>

@@ -74,8 +74,8 @@ internal sealed class DeviceEditCommands(Terminal terminal)
 
             // Apply the edit to a copy of the running file, to get the device as it would be configured.
             var running = new RunningCluster(parsed.GetValue<string?>("--socket"), LocalNode.Timeout, stop: default);
-            var text = edit.Change(Encoding.UTF8.GetString((await running.ReadAsync()).File), out _);
-            var read = ClusterFileReader.Read(Encoding.UTF8.GetBytes(text ?? ""), fileName: "");
+            var editedText = edit.Change(Encoding.UTF8.GetString((await running.ReadAsync()).File), out _);
+            var read = ClusterFileReader.Read(Encoding.UTF8.GetBytes(editedText ?? ""), fileName: "");
             // If the edited file is invalid, skip the validation. Applying the edit will then report the errors.
             if (read.Value?.Cluster is not { } cluster) return (edit, Subject: null);
             var device = cluster.Fencing.First(each => each.Id == id);
@@ -100,7 +100,7 @@ internal sealed class DeviceEditCommands(Terminal terminal)
         using var bench = new FenceBench(cluster, folder);
         if (bench.WhyNotUsable(device) is { } why) return [why];
         if (device.IsWatchdog || device.Targets.IsEmpty) return [];
-        var agentParameters = (await bench.DescribeAsync(device)).Parameters;
+        var agentParameters = (await bench.ReadAbilitiesAsync(device)).Parameters;
         return from each in new FenceParameters(device).ForAgent
                let parameter = ParameterName.ForAgent(each.Key)
                where agentParameters.Count > 0

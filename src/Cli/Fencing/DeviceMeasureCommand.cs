@@ -29,7 +29,7 @@ internal static class DeviceMeasureCommand
             var path = parsed.GetValue(outputFile);
             var models = path is not null && File.Exists(path) ? ReadModels(path, terminal) : new DeviceModels();
             using var context = await options.OpenAsync(parsed, terminal);
-            var cycle = await PowerCycle.PrepareAsync(context, id, options.Node(parsed), TextWriter.Null);
+            var cycle = await PowerCycle.PrepareAsync(context, id, options.GetNode(parsed), TextWriter.Null);
             // Ctrl-C does not end the process at once, so that a cycle never leaves the node switched off.
             using var signals = new HeldSignals(terminal, "switching the node on first");
             // A failure of the first cycle ends the command. Later failures are only printed.
@@ -55,7 +55,7 @@ internal static class DeviceMeasureCommand
     public static DeviceModels ReadModels(string? path, Terminal terminal)
     {
         if (path is null) return DeviceModels.Measured;
-        var read = DeviceModels.Read(ClusterText.Read(path, terminal, isCluster: false), path);
+        var read = DeviceModels.Read(ClusterText.Read(path, terminal, refusesForeignFormats: false), path);
         InputFiles.PrintDiagnostics(read.Diagnostics, terminal);
         return read.Value ?? throw new CommandFailure(ExitCode.Usage, $"{path} has no times of fence devices");
     }

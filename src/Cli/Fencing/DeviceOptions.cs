@@ -25,25 +25,27 @@ internal sealed class DeviceOptions
 
     public Option[] All => [_node, _file, _agentFolder, _socket, _timeout];
 
-    public string? Node(ParseResult parsed) => parsed.GetValue(_node);
+    public string? GetNode(ParseResult parsed) => parsed.GetValue(_node);
 
     public bool HasFile(ParseResult parsed) => parsed.GetValue(_file) is not null;
 
-    public string? Socket(ParseResult parsed) => parsed.GetValue(_socket);
+    public string? GetSocket(ParseResult parsed) => parsed.GetValue(_socket);
 
-    public TimeSpan Timeout(ParseResult parsed) => TimeSpan.FromSeconds(parsed.GetValue(_timeout));
+    public TimeSpan GetTimeout(ParseResult parsed) => TimeSpan.FromSeconds(parsed.GetValue(_timeout));
 
     /// <summary>Loads the cluster from the file of <c>--config</c>, or else from the local node.</summary>
     public async Task<DeviceTestContext> OpenAsync(ParseResult parsed, Terminal terminal)
     {
         if (parsed.GetValue(_file) is { } path)
-            return CreateSite(
+            return CreateTestContext(
                 ClusterSource.ReadYaml(path, ClusterText.Read(path, terminal), terminal), runningCluster: null);
-        var running = new RunningCluster(Socket(parsed), Timeout(parsed), CancellationToken.None);
+        var running = new RunningCluster(GetSocket(parsed), GetTimeout(parsed), CancellationToken.None);
         var file = (await running.ReadAsync()).File;
-        return CreateSite(ConfigurationApplier.Read(file, "the running configuration").Cluster, running);
+        return CreateTestContext(
+            ConfigurationApplier.ParseClusterFile(file, "the running configuration").Cluster, running);
 
-        DeviceTestContext CreateSite(ClusterConfiguration cluster, RunningCluster? runningCluster) =>
-            new(cluster, new(cluster, parsed.GetValue(_agentFolder)), runningCluster, Socket(parsed), Timeout(parsed));
+        DeviceTestContext CreateTestContext(ClusterConfiguration cluster, RunningCluster? runningCluster) =>
+            new(cluster, new(cluster, parsed.GetValue(_agentFolder)), runningCluster, GetSocket(parsed),
+                GetTimeout(parsed));
     }
 }

@@ -41,22 +41,22 @@ internal static class DeviceTestCommand
     private static async Task TestAsync(
         string mode, string? id, DeviceOptions options, ParseResult parsed, Terminal terminal)
     {
-        if (mode != "real" && options.Node(parsed) is not null)
+        if (mode != "real" && options.GetNode(parsed) is not null)
             throw new CommandFailure(ExitCode.Usage, "--node is for '--mode real', which switches that node off");
         if (mode == "status")
         {
             if (options.HasFile(parsed))
                 throw new CommandFailure(ExitCode.Usage, "'--mode status' asks a running node; use '--mode dry'");
-            using var timeout = new CancellationTokenSource(options.Timeout(parsed));
+            using var timeout = new CancellationTokenSource(options.GetTimeout(parsed));
             await TestThroughNodeAsync(
-                new Cluster(LocalNode.ResolveSocketPath(options.Socket(parsed))), id, terminal, timeout.Token);
+                new Cluster(LocalNode.ResolveSocketPath(options.GetSocket(parsed))), id, terminal, timeout.Token);
             return;
         }
 
         using var context = await options.OpenAsync(parsed, terminal);
         if (mode == "real")
         {
-            var cycle = await PowerCycle.PrepareAsync(context, id, options.Node(parsed), terminal.Output);
+            var cycle = await PowerCycle.PrepareAsync(context, id, options.GetNode(parsed), terminal.Output);
             using var signals = new HeldSignals(terminal, "switching the node on first");
             if (await cycle.RunAsync(signals.FirstInterrupt) is { } problem)
                 throw new CommandFailure(ExitCode.Unsatisfied, problem);

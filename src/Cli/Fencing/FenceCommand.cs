@@ -33,7 +33,8 @@ internal static class FenceCommand
             confirm: (parsed, stop) =>
             {
                 if (parsed.GetValue(node) is not { } target || parsed.GetValue(dryRun)) return Task.CompletedTask;
-                var previews = new Previews($"fence {target}", parsed.GetValue<string?>("--socket"), terminal, stop);
+                var previews =
+                    new DryRunRunner($"fence {target}", parsed.GetValue<string?>("--socket"), terminal, stop);
                 return previews.ConfirmIfHarmfulAsync(new PreviewLoss(target));
             });
         command.Add(dryRun);

@@ -10,7 +10,8 @@ internal static class FenceDryRun
     public static async Task ReportAsync(string target, string? socket, Terminal terminal, CancellationToken stop)
     {
         var running = new RunningCluster(socket, LocalNode.Timeout, stop);
-        var cluster = ConfigurationApplier.Read((await running.ReadAsync()).File, "the running configuration").Cluster;
+        var cluster = ConfigurationApplier.ParseClusterFile(
+            (await running.ReadAsync()).File, "the running configuration").Cluster;
         var status = await LocalNode.StatusAsync(socket, stop);
         target = status.NormalizeNodeName(target);
         var levels = cluster.FindNode(target) is { } node
@@ -20,7 +21,7 @@ internal static class FenceDryRun
             throw new CommandFailure(ExitCode.Unsatisfied, "this is the node itself: run the command on another one");
         if (levels.Count == 0) throw new CommandFailure(ExitCode.Unsatisfied, "no fence device reaches that node");
         var label = $"fence {target}";
-        var preview = await new Previews(label, socket, terminal, stop).GetAsync(new PreviewLoss(target));
+        var preview = await new DryRunRunner(label, socket, terminal, stop).GetAsync(new PreviewLoss(target));
         var levelDescriptions = levels.Select(level => string.Join(" and ", level.Devices.Select(device => device.Id)));
         // A node of an earlier release reports no consequences and assumes quorum, so check for a loss of quorum here.
         var hasUnreportedQuorumLoss =
@@ -36,7 +37,8 @@ internal static class FenceDryRun
         };
         // The fencing levels are tried in order, and each level needs all of its devices.
         var fencingLine = $"{label} by {string.Join(", or else by ", levelDescriptions)}";
-        Previews.Print(label, previewWithFencing, terminal, [fencingLine, .. preview.Steps.Select(step => $"{step}")]);
+        DryRunRunner.Print(
+            label, previewWithFencing, terminal, [fencingLine, .. preview.Steps.Select(step => $"{step}")]);
     }
 
     /// <summary>Estimates whether the cluster can go on without a node, from the votes of the other members.</summary>

@@ -26,7 +26,7 @@ internal sealed class PowerCycle
     private readonly TextWriter _output;
 
     // Each device's answer to the last 'off' request, by device id.
-    private readonly Dictionary<string, FenceRun> _offResults = [];
+    private readonly Dictionary<string, FenceRun> _offResultsByDevice = [];
 
     private PowerCycle(DeviceTestContext context, FencingDevice device, FencingLevel level, TextWriter output)
     {
@@ -61,7 +61,7 @@ internal sealed class PowerCycle
         var device = context.SelectDevices(deviceId)[0];
         var target = context.Cluster.FindNode(node) ?? throw Refusal($"there is no node '{node}'");
         node = context.Cluster.NameOf(target);
-        var scopedCluster = await context.Bench.ScopeAsync();
+        var scopedCluster = await context.Bench.ApplyDeviceScopesAsync();
         var level = scopedCluster.LevelsOf(target)
             .FirstOrDefault(each => each.Devices.Any(candidate => candidate.Id == deviceId))
             ?? throw Refusal($"{deviceId} does not reach {node}: see 'ocf fence device list {node}'");
@@ -148,13 +148,13 @@ internal sealed class PowerCycle
     {
         string? problem = null;
         foreach (var step in (PowerAction[])[action, PowerAction.Status])
-        foreach (var device in _level.Switches)
+        foreach (var device in _level.FencingSwitches)
         {
             // The node restores its own storage. See CanSwitchOn.
             if (action == PowerAction.On && device.Cuts == FencingScope.Storage) continue;
             if (ShouldSkip(device, step)) continue;
             var run = await _context.Bench.AskAsync(device, _level.Target, step);
-            if (step == PowerAction.Off) _offResults[device.Id] = run;
+            if (step == PowerAction.Off) _offResultsByDevice[device.Id] = run;
             string? failure = null;
             if (run.Outcome != expected)
                 failure = run.Reason == "" ? $"it says that {_node} is {ToLowerName(run.Outcome)}" : run.Reason;
@@ -181,7 +181,7 @@ internal sealed class PowerCycle
     private bool ShouldSkip(FencingDevice device, PowerAction step)
     {
         if (step == PowerAction.Off) return false;
-        if (_offResults.GetValueOrDefault(device.Id) is not { IsStateless: true } offResult) return false;
+        if (_offResultsByDevice.GetValueOrDefault(device.Id) is not { IsStateless: true } offResult) return false;
         if (step == PowerAction.Status) return true;
         // The step is 'on'. Skip it if the agent forbids it, except for a fabric device, which cuts storage or network
         // and leaves the node running.

@@ -14,9 +14,10 @@ internal sealed class ReadOnlyDeviceTests(DeviceTestContext context, TextWriter 
     public async Task<bool> TestConnectionAsync(FencingDevice device)
     {
         if (CheckWithoutAgent(device) is { } isHealthy) return isHealthy;
-        var run = await context.Bench.ReachAsync(device);
-        var isReached = run.Outcome is PowerOutcome.On or PowerOutcome.Off;
-        output.WriteLine($"{device.Id}: {(isReached ? $"answers in {HumanFormat.Duration(run.Took)}" : run.Reason)}");
+        var result = await context.Bench.ReachAsync(device);
+        var isReached = result.Outcome is PowerOutcome.On or PowerOutcome.Off;
+        output.WriteLine(
+            $"{device.Id}: {(isReached ? $"answers in {HumanFormat.Duration(result.Took)}" : result.Reason)}");
         return isReached;
     }
 
@@ -33,21 +34,21 @@ internal sealed class ReadOnlyDeviceTests(DeviceTestContext context, TextWriter 
             var name = context.Cluster.NameOf(target);
             // Skip the local node, because it may be unable to reach its own management board.
             if (name == status?.Details.Node) continue;
-            var run = await context.Bench.AskAsync(device, target, PowerAction.Status);
+            var result = await context.Bench.AskAsync(device, target, PowerAction.Status);
             var isMember = status?.HasMember(name) == true;
-            var agent = new FenceAgent(device, run.Abilities);
+            var agent = new FenceAgent(device, result.Abilities);
             // The action by which the agent would fence the node, or the reason why it must not be run.
             var step = agent.OffStep(context.Bench.SharesLevel(device, target));
-            var (hasPassed, finding) = run.Outcome switch
+            var (hasPassed, finding) = result.Outcome switch
             {
                 _ when step.Refusal is { } refusal => (false, refusal),
-                PowerOutcome.On when run.IsStateless => (true, "the agent answers, but cannot show the state"),
+                PowerOutcome.On when result.IsStateless => (true, "the agent answers, but cannot show the state"),
                 PowerOutcome.On => (true, "the plug is on"),
                 // A running member contradicts "off" only if the device cuts its power, and not its storage or network.
-                PowerOutcome.Off when !isMember || device.LeavesPower || run.Abilities.Unfences =>
+                PowerOutcome.Off when !isMember || device.LeavesPower || result.Abilities.Unfences =>
                     (true, "the plug is off"),
                 PowerOutcome.Off => (false, $"the plug is off, but {name} is a member: correct 'pcmk_host_map'"),
-                _ => (false, run.Reason),
+                _ => (false, result.Reason),
             };
             var request = FenceBench.OrderFor(agent, step.Action, name);
             output.WriteLine($"{device.Id}: {device.Agent} would get {request}; {finding}");
@@ -63,9 +64,9 @@ internal sealed class ReadOnlyDeviceTests(DeviceTestContext context, TextWriter 
     /// </summary>
     private bool? CheckWithoutAgent(FencingDevice device)
     {
-        var why = context.Bench.WhyNotUsable(device);
-        if (why is null && !device.IsWatchdog) return null;
-        output.WriteLine($"{device.Id}: {why ?? "this machine has what it needs to reset itself"}");
-        return why is null;
+        var unusableReason = context.Bench.WhyNotUsable(device);
+        if (unusableReason is null && !device.IsWatchdog) return null;
+        output.WriteLine($"{device.Id}: {unusableReason ?? "this machine has what it needs to reset itself"}");
+        return unusableReason is null;
     }
 }

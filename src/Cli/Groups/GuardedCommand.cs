@@ -21,7 +21,7 @@ internal sealed class GuardedCommand : IDisposable
     /// <param name="heldConnection">The connection to the node, which stays open for as long as the guard runs.</param>
     /// <param name="lostGraceMs">The time between SIGTERM and SIGKILL if the held lock or lead is lost.</param>
     public GuardedCommand(
-        IReadOnlyList<string> command, ulong token, Connection? heldConnection, GuardTimeouts times, int lostGraceMs,
+        IReadOnlyList<string> command, ulong token, Connection? heldConnection, GuardTimeouts timeouts, int lostGraceMs,
         (string, string)[] variables)
     {
         command = [FindProgram(command), .. command.Skip(1)];
@@ -31,19 +31,21 @@ internal sealed class GuardedCommand : IDisposable
             using var readEndScope = readEnd;
             // Make the pipe non-blocking, so that a suspended guard cannot block the renewal of a lease.
             _ = Libc.SetFlags(ChildProcess.GetDescriptorNumber(_pipe), Libc.SetStatusFlags, Libc.NonBlocking);
-            var pipe = ChildProcess.GetDescriptorNumber(readEnd);
+            var pipeDescriptor = ChildProcess.GetDescriptorNumber(readEnd);
             // The guard always expects two descriptors, so without an open connection it gets the pipe twice.
-            var connection = heldConnection is { Descriptor: { IsClosed: false } open }
+            var connectionDescriptor = heldConnection is { Descriptor: { IsClosed: false } open }
                 ? ChildProcess.GetDescriptorNumber(open)
-                : pipe;
+                : pipeDescriptor;
             // The guard reads these arguments by position. A job timeout of -1 lets the command's jobs run on.
-            int[] numbers = [pipe, connection, lostGraceMs, times.GraceMs, times.JobTimeoutMs ?? -1];
+            int[] guardArguments =
+                [pipeDescriptor, connectionDescriptor, lostGraceMs, timeouts.GraceMs, timeouts.JobTimeoutMs ?? -1];
             var launch = Launch.ForCommand(
-                [.. ProcessImage.SelfCommand, CommandGuard.StartArgument, .. numbers.Select(each => $"{each}"),
+                [.. ProcessImage.SelfCommand, CommandGuard.StartArgument, .. guardArguments.Select(each => $"{each}"),
                     .. command],
                 [("OCF_TOKEN", token.ToString(CultureInfo.InvariantCulture)), .. variables]);
             // Each pair is a descriptor's number here and in the guard, which inherits it under the same number.
-            Guard = ChildProcess.StartAttached(launch, (pipe, pipe), (connection, connection));
+            Guard = ChildProcess.StartAttached(
+                launch, (pipeDescriptor, pipeDescriptor), (connectionDescriptor, connectionDescriptor));
         }
         catch (IOException fault)
         {

@@ -41,8 +41,8 @@ internal static class QueueCommand
                 return target.PutAsync(message, queueOrder, messagePriority, parsed.GetValue(attempts), stop);
             }).With(priority, attempts, order),
             CreateListCommand(queue, terminal),
-            CreateEditCommand("remove", "Remove a message", queue, isRetry: false, terminal),
-            CreateEditCommand(
+            CreateRetryOrRemoveCommand("remove", "Remove a message", queue, isRetry: false, terminal),
+            CreateRetryOrRemoveCommand(
                 "retry", "Queue a failed message, with all its attempts again", queue, isRetry: true, terminal),
             ClientCommand.CreateLongRunning(
                 "work", "Run a command for each message, with OCF_MESSAGE, OCF_ATTEMPT and OCF_TOKEN", [queue, program],
@@ -84,7 +84,7 @@ internal static class QueueCommand
     /// <summary>
     /// Creates the subcommand <c>retry</c> or <c>remove</c>. Each applies to one message, or to all failed ones.
     /// </summary>
-    private static Command CreateEditCommand(
+    private static Command CreateRetryOrRemoveCommand(
         string verb, string summary, Argument<string> queueArgument, bool isRetry, Terminal terminal)
     {
         var number = new Argument<string>("NUMBER")
@@ -102,21 +102,23 @@ internal static class QueueCommand
                 var items = await queue.ListAsync(stop);
                 // The predicate edits each failed message, so this counts the edits that found their message.
                 var editedCount = await items.ToAsyncEnumerable().CountAsync(
-                    async (item, _) => item.State == QueueItemState.Failed && await EditAsync(item.Number), stop);
+                    async (item, _) => item.State == QueueItemState.Failed && await RetryOrRemoveAsync(item.Number),
+                    stop);
                 terminal.Output.WriteLine(editedCount);
                 return;
             }
 
             if (appliesToAllFailed || !ulong.TryParse(numberText, out var messageNumber))
                 throw new CommandFailure(ExitCode.Usage, "give either a number from 'ocf queue list', or --failed");
-            var wasFound = await EditAsync(messageNumber);
+            var wasFound = await RetryOrRemoveAsync(messageNumber);
             if (!wasFound)
                 throw new CommandFailure(
                     ExitCode.NoSuchObject,
                     $"the queue has no {(isRetry ? "failed " : "")}message {messageNumber}: see 'ocf queue list'");
 
             // Retries or removes the message with this number. Returns false if there is no such message.
-            Task<bool> EditAsync(ulong each) => isRetry ? queue.RetryAsync(each, stop) : queue.RemoveAsync(each, stop);
+            Task<bool> RetryOrRemoveAsync(ulong each) =>
+                isRetry ? queue.RetryAsync(each, stop) : queue.RemoveAsync(each, stop);
         }).With(failed);
     }
 

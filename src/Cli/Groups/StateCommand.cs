@@ -16,7 +16,8 @@ internal static class StateCommand
     {
         var key = new Argument<string>("KEY") { Description = "The whole key; under local/ for this node only" };
         var amount = new Argument<long>("AMOUNT") { Description = "A whole number", DefaultValueFactory = _ => 1 };
-        var known = new Option<bool>("--known") { Description = "As this node knows them: maybe old, but at once" };
+        var fromLocalCopy =
+            new Option<bool>("--known") { Description = "As this node knows them: maybe old, but at once" };
         var revision = new Option<bool>("--revision") { Description = "Print its revision and a space first" };
         var prefix = new Argument<string>("PREFIX")
         {
@@ -46,7 +47,7 @@ internal static class StateCommand
             {
                 var state = cluster.State;
                 var keyPrefix = parsed.GetRequiredValue(prefix);
-                var entries = parsed.GetValue(known)
+                var entries = parsed.GetValue(fromLocalCopy)
                     ? await state.ListKnownAsync(keyPrefix, stop)
                     : await state.ListAsync(keyPrefix, stop);
                 foreach (var entry in entries) terminal.Output.WriteLine(FormatEntry(entry));
@@ -59,7 +60,7 @@ internal static class StateCommand
                 // check. It throws if the user may not read them, because the hint would then be of no use.
                 await state.ListKnownAsync(AttributeName.Prefix, stop);
                 terminal.Error.WriteLine($"the entries of the cluster itself need the prefix '{ClusterEntry.Prefix}'");
-            }).With(known),
+            }).With(fromLocalCopy),
             CreateWatchCommand(prefix, terminal),
         };
     }

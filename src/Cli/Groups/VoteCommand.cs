@@ -40,7 +40,7 @@ internal static class VoteCommand
     private static Command CreateJoinCommand(Terminal terminal)
     {
         var group = GroupArgument;
-        var program = ExclusiveCommandRunner.CreateCommandArgument(
+        var commandArgument = ExclusiveCommandRunner.CreateCommandArgument(
             $"What to run in each phase, after '--': 0 approves, {ContinueExitCode} wants another phase, all "
             + $"else rejects");
         var weight = CreateNumberOption("--weight", "What the vote counts (default: 1)");
@@ -52,10 +52,11 @@ internal static class VoteCommand
         };
         var onExpel = ExpelOption.Create();
         var command = ClientCommand.CreateLongRunning(
-            "join", "Vote by a command, which gets OCF_PROPOSAL, OCF_STATE, OCF_PHASE and OCF_TOKEN", [group, program],
+            "join", "Vote by a command, which gets OCF_PROPOSAL, OCF_STATE, OCF_PHASE and OCF_TOKEN",
+            [group, commandArgument],
             async (parsed, cluster, stop) =>
             {
-                var commandWords = parsed.GetRequiredValue(program);
+                var commandWords = parsed.GetRequiredValue(commandArgument);
                 var options = new GroupOptions
                 {
                     Text = Path.GetFileName(commandWords[0]),
@@ -78,7 +79,7 @@ internal static class VoteCommand
         var group = GroupArgument;
         var text = new Argument<string>("TEXT") { Description = "What is to be decided" };
         var state = new Option<string>("--state") { Description = "The state value if approved", HelpName = "TEXT" };
-        var limit = SecondsOption.Create("--timeout", "Seconds to wait for the voters, and for each phase");
+        var timeoutOption = SecondsOption.Create("--timeout", "Seconds to wait for the voters, and for each phase");
         var voters = CreateNumberOption("--voters", "Wait until voters of this weight have joined (default: 1)");
         var needed = CreateNumberOption("--needed", "The weight that must approve (default: all)");
         var majority = new Option<bool>("--majority") { Description = "More than half of the weight is enough" };
@@ -86,9 +87,9 @@ internal static class VoteCommand
             new Option<bool>("--approve-by-default") { Description = "Lost and tardy voters approve" };
         return ClientCommand.CreateInterruptible(
             "propose", "Ask the voters, and end with 0 if they approve and with 1 if they reject", [group, text],
-            [state, limit, voters, needed, majority, approveByDefault], async (parsed, cluster, stop) =>
+            [state, timeoutOption, voters, needed, majority, approveByDefault], async (parsed, cluster, stop) =>
             {
-                var timeout = TimeSpan.FromSeconds(parsed.GetValue(limit));
+                var timeout = TimeSpan.FromSeconds(parsed.GetValue(timeoutOption));
                 var neededWeight = parsed.GetValue(needed) ?? 0; // Zero means all voters, or the majority.
                 var minJoinedWeight = parsed.GetValue(voters) ?? 1;
                 var proposal = new Proposal(

@@ -23,12 +23,13 @@ internal static class MonitorCommand
     private static string[] FindProgram()
     {
         var program = Path.Combine(AppContext.BaseDirectory, "ocf-monitor");
-        if (ProgramFile.WhyNotRunnable(program) is not { } why) return [program];
+        if (ProgramFile.WhyNotRunnable(program) is not { } whyNotRunnable) return [program];
         // A NuGet package, such as the dotnet tool, does not record which of its files are executable. In that case,
         // run the assembly with the dotnet host, which is three levels above the runtime's directory.
         return File.Exists($"{program}.dll")
             ? [Path.GetFullPath("../../../dotnet", RuntimeEnvironment.GetRuntimeDirectory()), $"{program}.dll"]
-            : throw new CommandFailure(ExitCode.Unavailable, $"{why}; it is part of the package and the tarball ocf");
+            : throw new CommandFailure(
+                ExitCode.Unavailable, $"{whyNotRunnable}; it is part of the package and the tarball ocf");
     }
 
     /// <summary>

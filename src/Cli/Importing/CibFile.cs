@@ -65,7 +65,7 @@ internal sealed partial class CibFile
     /// <exception cref="CommandFailure">The files do not meet that rule, or a text has an error.</exception>
     public static CibFile SelectFrom(IReadOnlyList<(string Path, string Text)> files)
     {
-        var byKind = files.ToLookup(file => GroupingKindOf(file.Text));
+        var byKind = files.ToLookup(file => DetectGroupingKind(file.Text));
         foreach (var filesOfKind in byKind)
         {
             var problem = filesOfKind.Key switch
@@ -76,23 +76,25 @@ internal sealed partial class CibFile
                 InputKind.Corosync when byKind.Count == 1 => "is a corosync.conf, and needs the CIB beside it",
                 _ => null,
             };
-            if (problem is not null) throw Refusal($"{filesOfKind.First().Path} {problem}; {InputFormat.QueryAdvice}");
+            if (problem is not null)
+                throw CreateUsageFailure($"{filesOfKind.First().Path} {problem}; {InputFormat.QueryAdvice}");
             if (filesOfKind.ToList() is [var first, var second, ..])
-                throw Refusal($"{first.Path} and {second.Path} describe the same part of a cluster; name only one");
+                throw CreateUsageFailure(
+                    $"{first.Path} and {second.Path} describe the same part of a cluster; name only one");
         }
 
         return byKind[InputKind.Xml].ToList() is [var (path, text)]
             ? new CibFile(path, text, files)
-            : throw Refusal($"none of these files is a CIB; {InputFormat.QueryAdvice}");
+            : throw CreateUsageFailure($"none of these files is a CIB; {InputFormat.QueryAdvice}");
 
         // The texts of crmsh and pcs describe the same part of a cluster as a CIB, so they count as XML here.
-        static InputKind GroupingKindOf(string content)
+        static InputKind DetectGroupingKind(string content)
         {
             var kind = InputFormat.Detect(content);
             return kind is InputKind.Crm or InputKind.PcsConfig or InputKind.PcsScript ? InputKind.Xml : kind;
         }
 
-        static CommandFailure Refusal(string message) => new(ExitCode.Usage, message);
+        static CommandFailure CreateUsageFailure(string message) => new(ExitCode.Usage, message);
     }
 
     /// <summary>Maps a line of the XML to the line of the original file.</summary>
@@ -114,8 +116,8 @@ internal sealed partial class CibFile
         var imported = ImportedCluster.Read((Path, Xml), corosyncFile, sbdFile);
         if (SelectCompanionFile(InputKind.Booth, _convertedText?.Booth) is var (path, booth))
             imported = BoothImport.AddTicketsTo(imported, path, booth);
-        var located = imported.Remarks.Select(MarkAssumption).Select(MapToOriginalFile);
-        return imported with { Remarks = [.. located.Concat(remarks).Distinct().OrderBy(each => each.Impact)] };
+        var mappedRemarks = imported.Remarks.Select(MarkAssumption).Select(MapToOriginalFile);
+        return imported with { Remarks = [.. mappedRemarks.Concat(remarks).Distinct().OrderBy(each => each.Impact)] };
 
         ImportRemark MapToOriginalFile(ImportRemark remark) =>
             lineMappers.TryGetValue(remark.File, out var lineOf)
@@ -163,8 +165,8 @@ internal sealed partial class CibFile
 
     /// <summary>
     /// Returns false for a finding that rests on a guess: on operations that pcs would add, or on the nodes and devices
-    /// of a cluster that the text shows only in part. Call this before <see cref="Locate"/>, because it needs the
-    /// finding's position in the XML.
+    /// of a cluster that the text shows only in part. Call this before <see cref="MapFindingToOriginalFile"/>, because
+    /// it needs the finding's position in the XML.
     /// </summary>
     public bool IsReliable(Finding finding)
     {
@@ -183,7 +185,7 @@ internal sealed partial class CibFile
     /// Maps a finding's position to the original file. If the text is partial, an unknown resource is only a warning,
     /// because it may be defined elsewhere.
     /// </summary>
-    public Finding Locate(Finding finding)
+    public Finding MapFindingToOriginalFile(Finding finding)
     {
         if (finding.Kind == "unknown-resource" && (IsPartial || HasSkippedCommands))
             finding = finding with { IsError = false, Problem = $"{finding.Problem}, unless it is defined elsewhere" };

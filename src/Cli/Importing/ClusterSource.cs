@@ -39,9 +39,9 @@ internal static class ClusterSource
         var bytes = System.Text.Encoding.UTF8.GetBytes(text);
         var looksLikeClusterFile = ClusterFileReader.IsMeant(bytes);
         if (!looksLikeClusterFile && ReadScenarioCluster(bytes, path, terminal) is { } cluster) return cluster;
-        var read = ClusterFileReader.Read(bytes, path);
-        InputFiles.PrintDiagnostics(read.Diagnostics, terminal);
-        return read.Value?.Cluster ?? throw new CommandFailure(ExitCode.Usage, $"{path} has errors");
+        var parsed = ClusterFileReader.Read(bytes, path);
+        InputFiles.PrintDiagnostics(parsed.Diagnostics, terminal);
+        return parsed.Value?.Cluster ?? throw new CommandFailure(ExitCode.Usage, $"{path} has errors");
     }
 
     /// <summary>Imports a Pacemaker cluster, and prints to standard error what has no counterpart in Ocf.</summary>

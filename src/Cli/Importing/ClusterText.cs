@@ -8,10 +8,10 @@ internal static class ClusterText
     private const int MaxLength = 64 << 20;
 
     /// <summary>Returns the text of the file, or of the standard input if the path is "-".</summary>
-    /// <param name="isCluster">
+    /// <param name="refusesForeignFormats">
     /// Whether to recognise unsupported formats, and refuse them with an error that names the format.
     /// </param>
-    public static string Read(string path, Terminal terminal, bool isCluster = true)
+    public static string Read(string path, Terminal terminal, bool refusesForeignFormats = true)
     {
         if (Directory.Exists(path))
             throw new CommandFailure(ExitCode.Usage, $"{path} is a directory; name the files in it");
@@ -26,7 +26,7 @@ internal static class ClusterText
             // Read the beginning first, so that a binary file is refused as such, and not for its size.
             var headLength = reader.ReadBlock(block);
             text.Append(block.AsSpan(0, headLength).TrimStart('\uFEFF'));
-            if (isCluster) ForeignFormat.RefuseBinary(path, text.ToString());
+            if (refusesForeignFormats) ForeignFormat.RefuseBinary(path, text.ToString());
             while (Math.Max(fileSize, text.Length) <= MaxLength)
             {
                 var count = reader.Read(block);
@@ -38,7 +38,7 @@ internal static class ClusterText
                 throw new CommandFailure(
                     ExitCode.Usage, $"{path} is too large: the limit is 64 MiB for a CIB, and 4 MiB for other files");
             var content = text.ToString();
-            if (isCluster) ForeignFormat.RefuseText(path, content);
+            if (refusesForeignFormats) ForeignFormat.RefuseText(path, content);
             return content;
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)

@@ -71,18 +71,19 @@ internal static partial class ForeignFormat
     ];
 
     /// <exception cref="CommandFailure">The beginning of the file is not text.</exception>
-    public static void RefuseBinary(string path, string head) => Refuse(path, Describe(BinaryFormats, head));
+    public static void RefuseBinary(string path, string head) =>
+        ThrowIfRecognised(path, DescribeFirstMatch(BinaryFormats, head));
 
     /// <exception cref="CommandFailure">The text is in a format that is known, and is not read.</exception>
     public static void RefuseText(string path, string text)
     {
         var content = InputFormat.HeadWithoutComments(text);
-        Refuse(path, InputFormat.Detect(text) switch
+        ThrowIfRecognised(path, InputFormat.Detect(text) switch
         {
-            InputKind.Xml when !CibRoot().IsMatch(content) => Describe(XmlFormats, content),
+            InputKind.Xml when !CibRoot().IsMatch(content) => DescribeFirstMatch(XmlFormats, content),
             // A file that has only comments must not be called empty.
             InputKind.Unknown when string.IsNullOrWhiteSpace(content) && !string.IsNullOrWhiteSpace(text) => null,
-            InputKind.Unknown => Describe(TextFormats, content),
+            InputKind.Unknown => DescribeFirstMatch(TextFormats, content),
             _ => null,
         });
     }
@@ -94,26 +95,28 @@ internal static partial class ForeignFormat
     public static void PointToManual(string path, byte[] bytes, Terminal terminal)
     {
         var text = Encoding.UTF8.GetString(bytes);
-        if (Describe(OtherManagerFormats, InputFormat.HeadWithoutComments(text)) is { } description
+        if (DescribeFirstMatch(OtherManagerFormats, InputFormat.HeadWithoutComments(text)) is { } description
             && InputFormat.Detect(text) == InputKind.Unknown)
             terminal.Error.WriteLine($"{path} is {description}");
     }
 
     /// <summary>Returns whether the text is a configuration file of keepalived or Patroni.</summary>
-    public static bool IsOfAnotherManager(string content) => Describe(OtherManagerFormats, content) is not null;
+    public static bool IsOfAnotherManager(string content) =>
+        DescribeFirstMatch(OtherManagerFormats, content) is not null;
 
     /// <summary>Returns whether the text is in one of the <see cref="TextFormats"/>, which Ocf does not read.</summary>
-    public static bool IsKnown(string content) => Describe(TextFormats, content) is not null;
+    public static bool IsForeignText(string content) => DescribeFirstMatch(TextFormats, content) is not null;
 
-    private static void Refuse(string path, string? description)
+    private static void ThrowIfRecognised(string path, string? description)
     {
         if (description is not null) throw new CommandFailure(ExitCode.Usage, $"{path} is {description}");
     }
 
     /// <summary>Returns the name and the remedy of the first format that matches, or null.</summary>
-    private static string? Describe((string Pattern, string Name, string Remedy)[] formats, string head) => formats
-        .Where(format => Regex.IsMatch(head, format.Pattern, RegexOptions.Multiline))
-        .Select(format => $"{format.Name}; {format.Remedy}").FirstOrDefault();
+    private static string? DescribeFirstMatch((string Pattern, string Name, string Remedy)[] formats, string head) =>
+        formats
+            .Where(format => Regex.IsMatch(head, format.Pattern, RegexOptions.Multiline))
+            .Select(format => $"{format.Name}; {format.Remedy}").FirstOrDefault();
 
     [GeneratedRegex(@"<(cib|configuration)\b")]
     private static partial Regex CibRoot();

@@ -37,7 +37,9 @@ internal readonly partial record struct FormatParseResult(bool IsParsed, int Res
         }
     }
 
-    /// <summary>Whether the text has a <c>primitive</c> statement, with which the crm shell defines a resource.</summary>
+    /// <summary>
+    /// Whether the text has a <c>primitive</c> statement, with which the crm shell defines a resource.
+    /// </summary>
     public static bool HasPrimitive(string text) => CrmResource().IsMatch(text);
 
     /// <summary>Returns the result for a text that is not well-formed XML.</summary>

@@ -53,7 +53,7 @@ internal static partial class InputFormat
     public static string Head(string text) => text[..Math.Min(text.Length, HeadLength)];
 
     public static string HeadWithoutComments(string text) =>
-        Comment().Replace(string.Join('\n', PastedText.Lines(Head(text))), "");
+        Comment().Replace(string.Join('\n', PastedText.SplitLines(Head(text))), "");
 
     /// <summary>Lists the formats of which the text shows a sign. Of two equally good ones the first wins.</summary>
     private static IEnumerable<Candidate> FindCandidates(string text)
@@ -75,7 +75,7 @@ internal static partial class InputFormat
         // Other formats have lines that begin like a statement of crm too, such as 'node ash' in an ha.cf. So a text
         // that is recognized as such a format counts as crm only if it also defines a primitive resource.
         var isCrmText = CrmText.Recognizes(content)
-            && (FormatParseResult.HasPrimitive(content) || !ForeignFormat.IsKnown(content));
+            && (FormatParseResult.HasPrimitive(content) || !ForeignFormat.IsForeignText(content));
         if (isCrmText || CrmScript.Recognizes(script))
             yield return new(InputKind.Crm, () => FormatParseResult.ParseAsCrm(text));
 

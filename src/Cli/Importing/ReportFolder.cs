@@ -37,7 +37,7 @@ internal static partial class ReportFolder
 
         IEnumerable<(string Path, string Text)> ReadCopies(string name) => pathsByName[name].Count() > MaxCopies
             ? throw Refusal($"{folder} has more than {MaxCopies} of {name}; name the folder of one report")
-            : pathsByName[name].Select(path => (path, ClusterText.Read(path, terminal, isCluster: false)));
+            : pathsByName[name].Select(path => (path, ClusterText.Read(path, terminal, refusesForeignFormats: false)));
     }
 
     /// <summary>
@@ -45,8 +45,8 @@ internal static partial class ReportFolder
     /// </summary>
     private static string FindNewestCib(string folder, IEnumerable<(string Path, string Text)> copies)
     {
-        // CIBs are ranked by Pacemaker's three version counters. On a tie, the CIB of the coordinator wins, whose folder
-        // a report marks with a file named DC.
+        // CIBs are ranked by Pacemaker's three version counters. On a tie, the CIB of the coordinator wins, whose
+        // folder a report marks with a file named DC.
         var cibs = (
             from copy in copies
             where InputFormat.Detect(copy.Text) == InputKind.Xml

@@ -11,37 +11,40 @@ internal static class SemaphoreCommand
 {
     public static Command Create()
     {
-        var name = new Argument<string>("SEMAPHORE") { Description = "There is no need to make it first" };
-        name.Validators.Add(result =>
+        var nameArgument = new Argument<string>("SEMAPHORE") { Description = "There is no need to make it first" };
+        nameArgument.Validators.Add(result =>
         {
             if (result.Tokens.Any(token => !IsValidName(token.Value)))
                 result.AddError($"the name of a semaphore has 1 to {LockLimits.Name} bytes, and no '#'");
         });
-        var program = ExclusiveCommandRunner.CreateCommandArgument("What to run with the permit, after '--'");
-        var guard = new GuardOptions();
-        var limit =
+        var commandArgument = ExclusiveCommandRunner.CreateCommandArgument("What to run with the permit, after '--'");
+        var guardOptions = new GuardOptions();
+        var limitOption =
             NumberOption.CreateOptional("--limit", "N", "How many may run at a time", max: HoldPermit.MaxQueueLength);
-        limit.Required = true;
-        var wait = NumberOption.CreateOptional(
+        limitOption.Required = true;
+        var waitOption = NumberOption.CreateOptional(
             "--wait", "SECONDS", "Give up after so many seconds", min: 0, (int)TakeLock.MaxPatience.TotalSeconds);
         return new Command("semaphore", "Limit how many commands run at a time")
         {
             ClientCommand.CreateInterruptible(
-                "run", "Wait for a permit, and run a command with it", [name, program], [limit, wait, .. guard.All],
+                "run", "Wait for a permit, and run a command with it", [nameArgument, commandArgument],
+                [limitOption, waitOption, .. guardOptions.All],
                 async (parsed, cluster, stop) =>
                 {
-                    var semaphoreName = parsed.GetRequiredValue(name);
-                    var commandWords = parsed.GetRequiredValue(program);
-                    var semaphore = cluster.Locks.Semaphore(semaphoreName, parsed.GetValue(limit).GetValueOrDefault());
+                    var semaphoreName = parsed.GetRequiredValue(nameArgument);
+                    var commandWords = parsed.GetRequiredValue(commandArgument);
+                    var semaphore =
+                        cluster.Locks.Semaphore(semaphoreName, parsed.GetValue(limitOption).GetValueOrDefault());
 
                     // With --wait, give up after that many seconds. Without it, wait for as long as it takes.
-                    await using var permit = parsed.GetValue(wait) is { } seconds
+                    await using var permit = parsed.GetValue(waitOption) is { } seconds
                         ? await semaphore.TryAcquireAsync(TimeSpan.FromSeconds(seconds), stop)
                             ?? throw new CommandFailure(
                                 ExitCode.Timeout, $"'{semaphoreName}' had no free permit in time")
                         : await semaphore.AcquireAsync(stop);
                     return await ExclusiveCommandRunner.RunAsync(
-                        commandWords, guard.Read(parsed), $"the permit of '{semaphoreName}'", (Hold)permit, stop);
+                        commandWords, guardOptions.Read(parsed), $"the permit of '{semaphoreName}'", (Hold)permit,
+                        stop);
                 }),
         };
     }

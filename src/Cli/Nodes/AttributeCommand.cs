@@ -47,9 +47,9 @@ internal static class AttributeCommand
                 if (parsed.GetValue(dryRun) && isChange)
                 {
                     var label = $"attribute {attribute.Name} of {owner}";
-                    var preview = await new Previews(label, parsed.GetValue<string?>("--socket"), terminal, stop)
+                    var preview = await new DryRunRunner(label, parsed.GetValue<string?>("--socket"), terminal, stop)
                         .GetAsync(new PreviewAttribute(RequireValid(attribute).Key, newValue));
-                    Previews.Print(label, preview, terminal);
+                    DryRunRunner.Print(label, preview, terminal);
                 }
                 else if (newValue is not null)
                     await cluster.State.SetAsync(RequireValid(attribute).Key, newValue, stop);

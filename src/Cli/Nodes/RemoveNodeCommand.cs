@@ -62,17 +62,17 @@ internal static class RemoveNodeCommand
         RunningCluster cluster, string typedName, ParseResult parsed, Terminal terminal)
     {
         var status = await cluster.StatusAsync();
-        var running = await cluster.ReadAsync();
+        var runningConfiguration = await cluster.ReadAsync();
         var name = status.NormalizeNodeName(typedName);
         if (name == status.Details.Node)
             throw new CommandFailure(
                 ExitCode.Unsatisfied, $"nothing was changed: this is {name}; run the command on a node that stays");
 
         // Print how the configuration would differ, and the cluster's objections to the removal.
-        var file = EditCommand.ApplyEdit(new RemoveNode(name), running.File);
+        var editedFile = EditCommand.ApplyEdit(new RemoveNode(name), runningConfiguration.File);
         var difference = new ConfigurationDifference(
-            ConfigurationApplier.Read(running.File, "the running configuration").Cluster,
-            ConfigurationApplier.Read(file, $"the configuration without {name}").Cluster);
+            ConfigurationApplier.ParseClusterFile(runningConfiguration.File, "the running configuration").Cluster,
+            ConfigurationApplier.ParseClusterFile(editedFile, $"the configuration without {name}").Cluster);
         var options = new ChangeOptions { IsForced = parsed.GetValue<bool>("--force") };
         var removal = new ProcedureClient(cluster, ProcedureGoal.ForRemovalOf(name), options.IsForced);
         var check = await removal.CheckAsync();
@@ -82,17 +82,17 @@ internal static class RemoveNodeCommand
         // A node that is a member must first leave, so the preview shows what its leave does to the resources. For any
         // other node, the preview shows only the effect of the changed cluster file.
         var leave = new PreviewCommand(OperatorAction.Leave, name, Subject: "");
-        var previews = new Previews($"leave {name}", parsed.GetValue<string?>("--socket"), terminal, cluster.Stop);
+        var previews = new DryRunRunner($"leave {name}", parsed.GetValue<string?>("--socket"), terminal, cluster.Stop);
         if (parsed.GetValue<bool>("--dry-run"))
         {
             if (status.HasMember(name))
             {
                 terminal.DryRun.Refusals.AddRange(check.Objections.Where(removal.IsBlocking).Select(each => each.Why));
-                Previews.Print($"leave {name}", await previews.GetAsync(leave), terminal);
+                DryRunRunner.Print($"leave {name}", await previews.GetAsync(leave), terminal);
             }
             else
             {
-                await ChangePreview.PrintAsync(cluster, file, check, options, terminal);
+                await ChangePreview.PrintAsync(cluster, editedFile, check, options, terminal);
             }
 
             return;
@@ -102,13 +102,13 @@ internal static class RemoveNodeCommand
             throw new CommandFailure(ExitCode.Unsatisfied, "nothing was changed");
         if (status.HasMember(name)) await previews.ConfirmIfHarmfulAsync(leave);
         else if (terminal.MayPrompt)
-            await ChangePreview.ConfirmAsync(cluster, file, running.Revision, options, terminal);
+            await ChangePreview.ConfirmAsync(cluster, editedFile, runningConfiguration.Revision, options, terminal);
         // The time that the operator spent at a prompt must not count against the timeout.
         if (terminal.MayPrompt) cluster.RestartTimeout();
 
         var revision = (await removal.RunAsync()).Revision;
         var change = new AppliedChange(cluster, revision, difference);
-        await change.AwaitInForceAsync();
+        await change.WaitUntilInForceAsync();
         if (status.HasMember(name))
             terminal.Output.WriteLine($"leave {name}: {DescribeLeave(name, status, await cluster.StatusAsync())}");
         terminal.Output.WriteLine($"change {revision} is in force");
@@ -121,7 +121,7 @@ internal static class RemoveNodeCommand
     {
         if (!parsed.GetValue<bool>("--no-wait"))
         {
-            var shortfall = await change.AwaitCarriedOutAsync(subject: null);
+            var shortfall = await change.WaitForOutcomeAsync(subject: null);
             terminal.Output.WriteLine(shortfall is null ? "done" : $"done, but {shortfall}");
         }
 

@@ -68,13 +68,13 @@ internal static class TicketCommand
         else if (isRevoke) options = [dryRun, noWait];
         return ClientCommand.Create(word, description, [name], async (parsed, cluster, stop) =>
         {
-            var ticket = AttributeName.Ticket(parsed.GetValue(name) ?? "");
+            var ticketAttribute = AttributeName.Ticket(parsed.GetValue(name) ?? "");
             var tickets = cluster.Tickets;
-            if (!ticket.IsValid)
+            if (!ticketAttribute.IsValid)
                 throw new CommandFailure(ExitCode.Usage, "the name of a ticket is not empty, and has no '/'");
-            var label = $"{word} {ticket.Owner}";
+            var label = $"{word} {ticketAttribute.Owner}";
             var socket = parsed.GetValue<string?>("--socket");
-            var isArbitrated = (await tickets.ListAsync(stop)).Any(each => each.Ticket == ticket.Owner);
+            var isArbitrated = (await tickets.ListAsync(stop)).Any(each => each.Ticket == ticketAttribute.Owner);
             if (isArbitrated && isStandby)
                 throw new CommandFailure(
                     ExitCode.Usage,
@@ -82,36 +82,40 @@ internal static class TicketCommand
 
             // Check a manual ticket's name, but allow revoking a held ticket that no constraint needs any more.
             var revokesHeldManualTicket =
-                !isArbitrated && isRevoke && await cluster.State.GetAsync(ticket.Key, stop) is not null;
+                !isArbitrated && isRevoke && await cluster.State.GetAsync(ticketAttribute.Key, stop) is not null;
             if (!isArbitrated && !revokesHeldManualTicket)
-                await RequireTicketIsUsedAsync(ticket.Owner, new RunningCluster(socket, LocalNode.Timeout, stop));
+                await RequireTicketIsUsedAsync(
+                    ticketAttribute.Owner, new RunningCluster(socket, LocalNode.Timeout, stop));
             if (parsed.GetValue(dryRun))
             {
-                var previews = new Previews(label, socket, terminal, stop);
-                Previews.Print(label, await previews.GetAsync(new PreviewAttribute(ticket.Key, state)), terminal);
+                var previews = new DryRunRunner(label, socket, terminal, stop);
+                DryRunRunner.Print(
+                    label, await previews.GetAsync(new PreviewAttribute(ticketAttribute.Key, state)), terminal);
                 return;
             }
 
             // Make the change: through the arbiters, or else directly in the replicated state.
-            if (isArbitrated) await tickets.ChangeAsync(new(ticket.Owner, isGrant, parsed.GetValue(force)), stop);
-            else if (state is null) await cluster.State.RemoveAsync(ticket.Key, stop);
-            else await cluster.State.SetAsync(ticket.Key, state, stop);
+            if (isArbitrated)
+                await tickets.ChangeAsync(new(ticketAttribute.Owner, isGrant, parsed.GetValue(force)), stop);
+            else if (state is null) await cluster.State.RemoveAsync(ticketAttribute.Key, stop);
+            else await cluster.State.SetAsync(ticketAttribute.Key, state, stop);
 
             // The arbiters have only stored the command. Unless --no-wait is given, wait until it has taken effect.
             var isOnlyAccepted = isArbitrated && parsed.GetValue(noWait);
             if (isArbitrated && !isOnlyAccepted)
                 await AwaitStateAsync(
-                    tickets, ticket.Owner, isGrant ? TicketStatus.Granted : TicketStatus.Revoked, stop);
+                    tickets, ticketAttribute.Owner, isGrant ? TicketStatus.Granted : TicketStatus.Revoked, stop);
             terminal.Output.WriteLine($"{label}: {(isOnlyAccepted ? "accepted" : "done")}");
         }, ConfirmAsync).With(options);
 
         // Only a revocation needs a check for harmful consequences.
         async Task ConfirmAsync(ParseResult parsed, CancellationToken stop)
         {
-            var ticket = AttributeName.Ticket(parsed.GetValue(name) ?? "");
-            if (parsed.GetValue(dryRun) || !isRevoke || !ticket.IsValid) return;
-            await new Previews($"{word} {ticket.Owner}", parsed.GetValue<string?>("--socket"), terminal, stop)
-                .ConfirmIfHarmfulAsync(new PreviewAttribute(ticket.Key, state));
+            var ticketAttribute = AttributeName.Ticket(parsed.GetValue(name) ?? "");
+            if (parsed.GetValue(dryRun) || !isRevoke || !ticketAttribute.IsValid) return;
+            await new DryRunRunner(
+                $"{word} {ticketAttribute.Owner}", parsed.GetValue<string?>("--socket"), terminal, stop)
+                .ConfirmIfHarmfulAsync(new PreviewAttribute(ticketAttribute.Key, state));
         }
     }
 
@@ -141,7 +145,8 @@ internal static class TicketCommand
     /// </summary>
     private static async Task RequireTicketIsUsedAsync(string ticket, RunningCluster cluster)
     {
-        var file = ConfigurationApplier.Read((await cluster.ReadAsync()).File, "the running configuration").Cluster;
+        var file = ConfigurationApplier.ParseClusterFile(
+            (await cluster.ReadAsync()).File, "the running configuration").Cluster;
         string[] usedTickets = [.. file.Tickets.Select(each => each.Ticket).Distinct()];
         if (usedTickets.Contains(ticket)) return;
         var hint = usedTickets.Length == 0

@@ -108,30 +108,30 @@ internal static class ChangeCommand
         ClusterStatus? lastStatus = null;
         foreach (var command in commands)
         {
-            var previews = new Previews($"{command}", socket, terminal, stop);
+            var previews = new DryRunRunner($"{command}", socket, terminal, stop);
             var risks = await FindDlmRisksAsync(command, socket, stop);
             if (isDryRun)
             {
                 var preview = AdjustForOptions(command, await previews.GetAsync(ToPreviewRequest(command)));
                 preview = preview with { Consequences = [.. preview.Consequences, .. risks] };
-                Previews.Print($"{command}", preview, terminal);
+                DryRunRunner.Print($"{command}", preview, terminal);
                 continue;
             }
 
-            Previews.Confirm($"{command}", risks, terminal);
+            DryRunRunner.Confirm($"{command}", risks, terminal);
             if (MayHarm(command.Action)) await previews.ConfirmIfHarmfulAsync(ToPreviewRequest(command));
             if (command.Action == OperatorAction.ForcePromote)
             {
                 // A forced promotion gives up data, so always show the loss to the operator first.
                 var promotionPreview = await previews.GetAsync(ToPreviewRequest(command));
-                Previews.Confirm($"{command}", ConsequencesOrThrow(command, promotionPreview), terminal);
+                DryRunRunner.Confirm($"{command}", ConsequencesOrThrow(command, promotionPreview), terminal);
             }
 
             // 'ocf node lock' makes a node leave the cluster. If that is the local node, no status follows.
             var stopsLocalNode =
                 command.Action == OperatorAction.Lock && await IsLocalNodeAsync(command.Node, socket, stop);
-            var outcome = await RunAsync(command, socket, stop);
-            if (!stopsLocalNode) RequireStatus(command, outcome.Status);
+            var outcome = await RunOnClusterAsync(command, socket, stop);
+            if (!stopsLocalNode) EnsureStatusIsComplete(command, outcome.Status);
             PrintOutcome(command, outcome, terminal);
             lastStatus = outcome.Status;
 
@@ -153,7 +153,7 @@ internal static class ChangeCommand
     }
 
     /// <summary>Fails if the status cannot show whether the commanded state is reached.</summary>
-    public static void RequireStatus(ClusterCommand command, ClusterStatus? after)
+    public static void EnsureStatusIsComplete(ClusterCommand command, ClusterStatus? after)
     {
         if (command.NoWait || !CommandEffectCheck.NeedsCheck(command.Action)) return;
         // Accept an incomplete status from a node of release 0.1.0. That release gathers the members' reports only on
@@ -248,7 +248,8 @@ internal static class ChangeCommand
         Objection = command is { Action: OperatorAction.Move, Force: true } ? "" : preview.Objection,
     };
 
-    private static async Task<CommandOutcome> RunAsync(ClusterCommand requested, string socket, CancellationToken stop)
+    private static async Task<CommandOutcome> RunOnClusterAsync(
+        ClusterCommand requested, string socket, CancellationToken stop)
     {
         using var note = new InterruptionNote($"{requested}: interrupted, and may be done; see 'ocf status'");
         try

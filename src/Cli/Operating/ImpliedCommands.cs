@@ -40,7 +40,7 @@ internal static class ImpliedCommands
             $"{command.Action.ToString().ToLowerInvariant()} the whole group {groupMember.Group}, and so "
             + $"{otherMembers} too";
         if (isHarmful)
-            Previews.Confirm($"{command}", [new Consequence(Consequence.Outage, text, IsHarmful: true)], terminal);
+            DryRunRunner.Confirm($"{command}", [new Consequence(Consequence.Outage, text, IsHarmful: true)], terminal);
         else terminal.Error.WriteLine($"note: {command}: the cluster will {text}");
         return groupCommand;
     }

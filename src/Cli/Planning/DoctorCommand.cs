@@ -71,7 +71,7 @@ internal static class DoctorCommand
                 where remark.Impact != ImportImpact.Cosmetic
                 select new Finding(
                     remark.File, remark.Line, Column: 1, "incomplete-input", IsError: false, remark.What, Cure: "");
-            return [.. inputWarnings, .. cibFindings.Where(cib.IsReliable).Select(cib.Locate)];
+            return [.. inputWarnings, .. cibFindings.Where(cib.IsReliable).Select(cib.MapFindingToOriginalFile)];
         }
         catch (XmlException fault)
         {

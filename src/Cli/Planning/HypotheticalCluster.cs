@@ -95,7 +95,7 @@ internal sealed record HypotheticalCluster(
     private SchedulerInput AppendConstraints(SchedulerInput added, SchedulerInput input)
     {
         // A clone is listed before its children, so a search by name finds the clone first.
-        string[] ids = [.. input.Nodes.Select(node => node.Name), .. input.Resources.SelectMany(CollectIds)];
+        string[] inputNames = [.. input.Nodes.Select(node => node.Name), .. input.Resources.SelectMany(CollectIds)];
         return input with
         {
             Locations =
@@ -132,8 +132,8 @@ internal sealed record HypotheticalCluster(
         };
 
         // Translates a name of the cluster back to the name in the scheduler's input.
-        string ToInputName(string name) => Array.Find(ids, id => Names.GetValueOrDefault(id) == name)
-            ?? Array.Find(ids, id => Names.GetValueOrDefault(id) + CloneSuffix == name) ?? name;
+        string ToInputName(string name) => Array.Find(inputNames, id => Names.GetValueOrDefault(id) == name)
+            ?? Array.Find(inputNames, id => Names.GetValueOrDefault(id) + CloneSuffix == name) ?? name;
     }
 
     private static IEnumerable<string> CollectIds(ResourceDefinition definition) =>

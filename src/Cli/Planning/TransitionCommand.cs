@@ -63,7 +63,7 @@ internal static class TransitionCommand
             if (parsed.GetValue(options.OverTime) && parsed.GetValue(format) == "dot")
                 throw new CommandFailure(ExitCode.Usage, "--over-time has no picture; choose -o text or -o json");
             var overTimeSimulator = parsed.GetValue(options.OverTime) ? RequireSimulator(simulator) : null;
-            if (source is null) RefuseCorosync(parsed.GetValue(options.Corosync));
+            if (source is null) RejectCorosyncOption(parsed.GetValue(options.Corosync));
             var (input, createCluster) = source is null
                 ? ReadFromNode(parsed.GetValue(socket), options.GetTime(parsed), terminal)
                 : ReadFromFile(source, parsed.GetValue(options.Corosync), options.GetTime(parsed), terminal);
@@ -127,7 +127,7 @@ internal static class TransitionCommand
         HypotheticalCluster FetchCluster()
         {
             var clusterFile = running.ReadAsync().GetAwaiter().GetResult().File;
-            var configuration = ConfigurationApplier.Read(clusterFile, RunningClusterLabel).Cluster;
+            var configuration = ConfigurationApplier.ParseClusterFile(clusterFile, RunningClusterLabel).Cluster;
             return HypotheticalCluster.Create(configuration, LocalNode.Status(socket));
         }
 
@@ -163,17 +163,17 @@ internal static class TransitionCommand
     /// Reads a cluster file or a Pacemaker configuration. Returns its state, and a function that builds the cluster.
     /// </summary>
     private static (SchedulerInput, Func<HypotheticalCluster>) ReadFromFile(
-        string path, string? corosync, long time, Terminal terminal)
+        string path, string? corosyncPath, long time, Terminal terminal)
     {
         var files = ClusterSource.ReadFiles([path], terminal);
         var text = files[0].Text;
         if (!InputFormat.MayBeYaml(text))
         {
-            if (corosync is not null) files = [.. files, .. ClusterSource.ReadFiles([corosync], terminal)];
+            if (corosyncPath is not null) files = [.. files, .. ClusterSource.ReadFiles([corosyncPath], terminal)];
             return (ReadCib(files, time, terminal), Import);
         }
 
-        RefuseCorosync(corosync);
+        RejectCorosyncOption(corosyncPath);
         var cluster = ClusterSource.ReadYaml(path, text, terminal);
         // A time of zero means that --set-datetime was not given.
         var date = time == 0 ? DateTimeOffset.UtcNow.ToUnixTimeSeconds() : time;
@@ -188,7 +188,7 @@ internal static class TransitionCommand
     }
 
     /// <summary>Fails if <c>--corosync-conf</c> was given. Called for a cluster file or the running cluster.</summary>
-    private static void RefuseCorosync(string? path)
+    private static void RejectCorosyncOption(string? path)
     {
         if (path is not null)
             throw new CommandFailure(ExitCode.Usage, "--corosync-conf is for a CIB: this cluster has its own timing");

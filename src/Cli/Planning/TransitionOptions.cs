@@ -5,31 +5,31 @@ namespace Ocf.Cli;
 /// <summary>The options of <c>ocf simulate</c>. Those that <c>crm_simulate</c> also has use the same names.</summary>
 internal sealed class TransitionOptions
 {
-    private readonly Option<string[]> _up =
+    private readonly Option<string[]> _nodeUp =
         CreateListOption("--node-up", "-u", "NODE", "Suppose that this node comes online");
 
-    private readonly Option<string[]> _down =
+    private readonly Option<string[]> _nodeDown =
         CreateListOption("--node-down", "-d", "NODE", "Suppose that this node leaves cleanly");
 
-    private readonly Option<string[]> _failed =
+    private readonly Option<string[]> _nodeFail =
         CreateListOption("--node-fail", "-f", "NODE", "Suppose that this node is lost");
 
-    private readonly Option<string[]> _results = CreateListOption(
+    private readonly Option<string[]> _operationResults = CreateListOption(
         "--op-inject", "-i", "OPERATION", "Suppose that it ended so, as in vip_monitor_10000@alice=7");
 
-    private readonly Option<string[]> _granted = new("--ticket-grant", "-g", "-w")
+    private readonly Option<string[]> _ticketGrant = new("--ticket-grant", "-g", "-w")
     {
         Description = "Suppose that this site gets the ticket",
         HelpName = "TICKET",
     };
 
-    private readonly Option<string[]> _revoked =
+    private readonly Option<string[]> _ticketRevoke =
         CreateListOption("--ticket-revoke", "-r", "TICKET", "Suppose that it loses the ticket");
 
-    private readonly Option<string[]> _standby =
+    private readonly Option<string[]> _ticketStandby =
         CreateListOption("--ticket-standby", "-b", "TICKET", "Suppose that it hands the ticket over");
 
-    private readonly Option<string[]> _active =
+    private readonly Option<string[]> _ticketActivate =
         CreateListOption("--ticket-activate", "-e", "TICKET", "Suppose that it keeps the ticket");
 
     private readonly Option<string> _quorum = new("--quorum", "-q")
@@ -69,7 +69,8 @@ internal sealed class TransitionOptions
 
     public IEnumerable<Option> All =>
     [
-        _date, _up, _down, _failed, _results, _quorum, _granted, _revoked, _standby, _active, _simulate, Constraints,
+        _date, _nodeUp, _nodeDown, _nodeFail, _operationResults, _quorum, _ticketGrant, _ticketRevoke, _ticketStandby,
+        _ticketActivate, _simulate, Constraints,
         OverTime, Corosync,
     ];
 
@@ -87,14 +88,14 @@ internal sealed class TransitionOptions
 
     public InjectedEvents GetEvents(ParseResult parsed) => new()
     {
-        JoiningNodes = parsed.GetValue(_up) ?? [],
-        LeavingNodes = parsed.GetValue(_down) ?? [],
-        FailedNodes = parsed.GetValue(_failed) ?? [],
-        OperationResults = [.. (parsed.GetValue(_results) ?? []).Select(InjectedFailure.Parse)],
-        GrantedTickets = parsed.GetValue(_granted) ?? [],
-        RevokedTickets = parsed.GetValue(_revoked) ?? [],
-        StandbyTickets = parsed.GetValue(_standby) ?? [],
-        ActivatedTickets = parsed.GetValue(_active) ?? [],
+        JoiningNodes = parsed.GetValue(_nodeUp) ?? [],
+        LeavingNodes = parsed.GetValue(_nodeDown) ?? [],
+        FailedNodes = parsed.GetValue(_nodeFail) ?? [],
+        OperationResults = [.. (parsed.GetValue(_operationResults) ?? []).Select(InjectedFailure.Parse)],
+        GrantedTickets = parsed.GetValue(_ticketGrant) ?? [],
+        RevokedTickets = parsed.GetValue(_ticketRevoke) ?? [],
+        StandbyTickets = parsed.GetValue(_ticketStandby) ?? [],
+        ActivatedTickets = parsed.GetValue(_ticketActivate) ?? [],
         HasQuorum = parsed.GetValue(_quorum)?.ToLowerInvariant() switch
         {
             null => null,

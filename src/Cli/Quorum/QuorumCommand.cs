@@ -46,7 +46,8 @@ internal static class QuorumCommand
         settings.Arity = ArgumentArity.OneOrMore;
         return EditCommand.Create(
             "update", "Set options under 'quorum'", [settings], terminal,
-            parsed => AsEditResult(new UpdateQuorum(parsed.GetRequiredValue(settings))), finish: AwaitRulesAsync);
+            parsed => AsEditResult(new UpdateQuorum(parsed.GetRequiredValue(settings))),
+            awaitFurtherSteps: AwaitRulesAsync);
     }
 
     private static Command CreateAddDeviceCommand(Terminal terminal)
@@ -67,7 +68,7 @@ internal static class QuorumCommand
                 $"host={parsed.GetValue(host)}", $"port={parsed.GetValue(port)}",
                 $"fingerprint={parsed.GetValue(fingerprint)}", .. parsed.GetValue(settings) ?? [],
             ])),
-            finish: AwaitRulesAsync).With(fingerprint, port, new MayExistOption());
+            awaitFurtherSteps: AwaitRulesAsync).With(fingerprint, port, new MayExistOption());
     }
 
     private static Command CreateAddDiskCommand(Terminal terminal)
@@ -78,12 +79,12 @@ internal static class QuorumCommand
             "add", "Add a quorum disk, and wait until its vote counts", [device, settings], terminal,
             parsed => AsEditResult(
                 new AddWitness("disk", [$"device={parsed.GetValue(device)}", .. parsed.GetValue(settings) ?? []])),
-            finish: AwaitRulesAsync).With(new MayExistOption());
+            awaitFurtherSteps: AwaitRulesAsync).With(new MayExistOption());
     }
 
     private static Command CreateRemoveCommand(string key, string witnessName, Terminal terminal) => EditCommand.Create(
         "remove", $"Remove the {witnessName}; a pair with fencing returns to two-node", arguments: [], terminal,
-        _ => AsEditResult(new RemoveWitness(key)), finish: AwaitRulesAsync);
+        _ => AsEditResult(new RemoveWitness(key)), awaitFurtherSteps: AwaitRulesAsync);
 
     /// <summary>Wraps an edit in the form that <see cref="EditCommand"/> expects, without a subject.</summary>
     private static ValueTask<(FileEdit Edit, string? Subject)> AsEditResult(FileEdit edit) => new((edit, null));

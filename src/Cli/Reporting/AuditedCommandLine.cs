@@ -16,7 +16,7 @@ internal static class AuditedCommandLine
     {
         var words = new List<string>();
         // These commands set only Ocf's own options, and never the parameters of an agent.
-        var isOcfOption =
+        var areSettingsOcfOptions =
             parsed.Tokens is [{ Value: "property" or "constraint" or "quorum" or "node" or "cluster" }, ..];
         // The words of arguments that accept several values, such as a resource's list of NAME=VALUE settings.
         var settingTokens = parsed.CommandResult.Children.OfType<ArgumentResult>()
@@ -27,11 +27,11 @@ internal static class AuditedCommandLine
             // After one of these keywords, the remaining settings are Ocf's own too. The word is a keyword only as a
             // subcommand or within the list of settings, and not, for example, as the id of a resource.
             if (token.Value is "op" or "meta" or "clone" or "promotable")
-                isOcfOption |=
+                areSettingsOcfOptions |=
                     token.Type == TokenType.Command || settingTokens.Exists(each => ReferenceEquals(each, token));
             // Omit --socket and --force: the node itself records its name and whether the change was forced.
             if (token.Value == "--socket") i++;
-            else if (token.Value != "--force") words.Add(Redact(token.Value, isOcfOption));
+            else if (token.Value != "--force") words.Add(Redact(token.Value, areSettingsOcfOptions));
         }
 
         var line = string.Join(' ', words);

@@ -28,9 +28,10 @@ internal static partial class LogTimeline
         return merged.ToString();
 
         // A line without a time continues the one before it, as in a stack trace.
-        void EnqueueNextLine(int log, DateTimeOffset previousTime)
+        void EnqueueNextLine(int logIndex, DateTimeOffset previousTime)
         {
-            if (readers[log].ReadLine() is { } text) nextLines.Enqueue(text, (ParseTime(text) ?? previousTime, log));
+            if (readers[logIndex].ReadLine() is { } text)
+                nextLines.Enqueue(text, (ParseTime(text) ?? previousTime, logIndex));
         }
     }
 

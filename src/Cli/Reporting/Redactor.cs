@@ -18,7 +18,8 @@ internal sealed class Redactor
     /// parameter may hold a secret, so only values of a harmless form are kept.
     /// </summary>
     public string? RedactClusterFile(string text) =>
-        ClusterList.WithParameters(text, (name, value) => Inspect(name, value) ? value : Hidden);
+        ClusterList.WithParameters(
+            text, (name, value) => RememberSecretsAndCheckHarmless(name, value) ? value : Hidden);
 
     public string RedactText(string text)
     {
@@ -29,7 +30,7 @@ internal sealed class Redactor
     }
 
     /// <summary>Remembers the secrets of a parameter, and returns whether its value may be shown.</summary>
-    private bool Inspect(string name, string value)
+    private bool RememberSecretsAndCheckHarmless(string name, string value)
     {
         foreach (var secret in Secrets.ExtractPasswords(value)) Remember(secret);
         if (ParameterName.IsFromFile(name)) RememberFile(value);

@@ -108,10 +108,10 @@ internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<i
     }
 
     /// <summary>Adds the files that come from the replicated state: configurations, histories and attributes.</summary>
-    private async Task AddReplicatedAsync(Cluster node, CancellationToken limit)
+    private async Task AddReplicatedAsync(Cluster node, CancellationToken cancellation)
     {
-        AddConfiguration("cluster.yaml", (await node.Configuration.GetAsync(limit)).File);
-        var entries = await node.State.ListKnownAsync(ConfigurationChanges.Prefix, limit);
+        AddConfiguration("cluster.yaml", (await node.Configuration.GetAsync(cancellation)).File);
+        var entries = await node.State.ListKnownAsync(ConfigurationChanges.Prefix, cancellation);
         var history = ConfigurationChanges.HistoryOf(
             entries.Select(each => new ClusterEntry(each.Key, each.Value, Revision: 0)));
         foreach (var (number, text) in history)
@@ -125,7 +125,7 @@ internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<i
         // Keep the lines that begin with a time ("at="), and the lines about the cluster's own keys. Lines about
         // applications' keys are left out, because those keys are application data.
         _files["audit.txt"] = string.Concat(
-            from entry in await node.State.ListKnownAsync(StateTopic.PrefixOf(Topics.Audit), limit)
+            from entry in await node.State.ListKnownAsync(StateTopic.PrefixOf(Topics.Audit), cancellation)
             from line in entry.Value.Split('\n')
             where line.StartsWith("at=", StringComparison.Ordinal) || line.Contains($"key=\"{ClusterEntry.Prefix}")
             select FenceHistoryLine.FormatFields(line) + "\n");
@@ -133,7 +133,7 @@ internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<i
         // Adds a file with one line for each entry under the prefix, except those that are formatted as empty.
         async Task AddEntriesAsync(string name, string prefix, Func<Entry, string> format)
         {
-            var found = await node.State.ListKnownAsync(prefix, limit);
+            var found = await node.State.ListKnownAsync(prefix, cancellation);
             _files[name] = string.Concat(found.Select(format).Select(line => line == "" ? "" : line + "\n"));
         }
     }

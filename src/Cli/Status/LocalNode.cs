@@ -20,11 +20,12 @@ internal static class LocalNode
 
     public static Task<ClusterStatus> StatusAsync(string? socket, CancellationToken stop) =>
         CallAsync(
-            socket, (node, limit) => node.GetStatusAsync(GetStatus.InteractiveTimeout, explain: null, limit), stop);
+            socket, (node, timeoutToken) =>
+                node.GetStatusAsync(GetStatus.InteractiveTimeout, explain: null, timeoutToken), stop);
 
     /// <param name="explain">A resource or group whose placement the status is to explain; empty for none.</param>
     public static Task<ClusterStatus> StatusWithFactsAsync(string? socket, string explain, CancellationToken stop) =>
-        CallAsync(socket, (node, limit) => ClusterStatus.GetWithFactsAsync(node, explain, limit), stop);
+        CallAsync(socket, (node, timeoutToken) => ClusterStatus.GetWithFactsAsync(node, explain, timeoutToken), stop);
 
     public static ClusterStatus Status(string? socket, CancellationToken stop = default) =>
         StatusAsync(socket, stop).GetAwaiter().GetResult();
@@ -41,11 +42,11 @@ internal static class LocalNode
         string? socket, Func<Cluster, CancellationToken, Task<T>> call, CancellationToken stop)
     {
         var path = ResolveSocketPath(socket);
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limit.CancelAfter(Timeout);
+        using var timeoutSource = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        timeoutSource.CancelAfter(Timeout);
         try
         {
-            return await call(new Cluster(path), limit.Token).ConfigureAwait(false);
+            return await call(new Cluster(path), timeoutSource.Token).ConfigureAwait(false);
         }
         catch (OperationCanceledException)
         {

@@ -138,7 +138,7 @@ internal static class StatusCommand
             return status with
             {
                 Survival = await LocalNode.CallAsync(
-                    socket, (node, limit) => node.GetSurvivalAsync(SurvivalTimeout, limit), stop),
+                    socket, (node, cancellation) => node.GetSurvivalAsync(SurvivalTimeout, cancellation), stop),
             };
         }
         catch (CommandFailure failure)

@@ -131,11 +131,11 @@ public sealed class ClusterBarrier : IClusterBarrier
         bool HandleFenceRequest(BarrierTold response)
         {
             var isFenceRequest = response.Outcome == BarrierOutcome.Fence;
-            if (isFenceRequest) backgroundTasks.AddRange(response.Nodes.Select(FenceAsync));
+            if (isFenceRequest) backgroundTasks.AddRange(response.Nodes.Select(FenceOrWithdrawAsync));
             return isFenceRequest;
         }
 
-        async Task FenceAsync(string node)
+        async Task FenceOrWithdrawAsync(string node)
         {
             if (await FenceLateNodeAsync(node, withdrawal.Token).ConfigureAwait(false) is not { } reason) return;
             fenceRefusal = reason;

@@ -79,7 +79,7 @@ public abstract class AsyncComponent : IComponent
         var effects = Effects;
         if (_wait is not null)
             throw new InvariantViolation($"{GetType().Name} waits twice at once: let one ReceiveAsync take both");
-        _wait = new PendingWait(isWanted, new WaitOver(), new TaskCompletionSource<Input?>());
+        _wait = new PendingWait(isWanted, new WaitTimerExpired(), new TaskCompletionSource<Input?>());
         if (timeout is { } delay) effects.After(delay, _wait.Timer);
         return _wait.Result.Task;
     }
@@ -94,7 +94,7 @@ public abstract class AsyncComponent : IComponent
         {
             _work = RunAsync(started);
         }
-        else if (input.Event is WaitOver)
+        else if (input.Event is WaitTimerExpired)
         {
             // Ignore the timer of a wait that has already ended.
             if (_wait is { } expired && ReferenceEquals(input.Event, expired.Timer))
@@ -121,7 +121,8 @@ public abstract class AsyncComponent : IComponent
         $"{GetType().Name} awaits a task that its node does not drive, such as Task.Delay, Task.Run or I/O: await only "
         + "ReceiveAsync and DelayAsync");
 
-    private sealed record PendingWait(Func<Input, bool> IsWanted, WaitOver Timer, TaskCompletionSource<Input?> Result);
+    private sealed record PendingWait(
+        Func<Input, bool> IsWanted, WaitTimerExpired Timer, TaskCompletionSource<Input?> Result);
 
-    private sealed record WaitOver : Alarm;
+    private sealed record WaitTimerExpired : Alarm;
 }

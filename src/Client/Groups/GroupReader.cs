@@ -47,7 +47,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
     /// This client as a member, once it has joined. The node's first list of members shows all others as already
     /// present, so this client is the first one that is reported as having just joined.
     /// </summary>
-    public GroupMember? Own { get; private set; }
+    public GroupMember? OwnMember { get; private set; }
 
     public bool HasQuorum { get; private set; }
 
@@ -142,7 +142,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
 
         // Add the members that are new to this client, and update the known ones.
         var joined = new List<GroupMember>();
-        var existingMembers = new List<GroupMember>();
+        var newlyDiscoveredMembers = new List<GroupMember>();
         foreach (var entry in changed.Joined)
         {
             var member = CreateMember(entry);
@@ -151,13 +151,13 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
             // WasThere means that the member has not just joined, but that this client only now learns of it.
             var hasJustJoined = !entry.WasThere;
             if (isNew) joined.Add(member);
-            if (isNew && !hasJustJoined) existingMembers.Add(member);
+            if (isNew && !hasJustJoined) newlyDiscoveredMembers.Add(member);
             members.Add(member);
-            if (isMember && hasJustJoined) Own ??= member;
+            if (isMember && hasJustJoined) OwnMember ??= member;
         }
 
         _members = members.ToImmutable();
-        return new GroupMembers(_members, joined, gone, changed.View) { Met = existingMembers };
+        return new GroupMembers(_members, joined, gone, changed.View) { Met = newlyDiscoveredMembers };
     }
 
     private IEnumerable<GroupEvent> HandleStateTransfer(GroupStateTold response)
@@ -213,7 +213,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
         // About is the number of the message that a reply answers, and zero for an ordinary message.
         var isReply = message.About > 0;
         if (isReply) return new GroupReply(message.About, CreateMessage(message, content));
-        if (skipsOwn && message.From == Own?.Call) return null;
+        if (skipsOwn && message.From == OwnMember?.Call) return null;
 
         // A long message arrives in parts. IsPart means that more follow, and IsRest that earlier ones came before.
         var hasMissedBeginning = message.IsRest && !_partialMessages.ContainsKey(message.From);

@@ -37,7 +37,7 @@ public sealed class Hold : IHold
     private readonly TaskCompletionSource _queued = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     // The number of the open call that stands for this hold.
-    private ulong _call;
+    private ulong _callNumber;
     private bool _isDisposed;
 
     // These two are set by WithLease, and only for a hold that has a lease.
@@ -177,15 +177,15 @@ public sealed class Hold : IHold
     {
         try
         {
-            _call = (await _connection.SendRequestAsync(request, OnAnswer).ConfigureAwait(false)).Number;
+            _callNumber = (await _connection.SendRequestAsync(request, OnAnswer).ConfigureAwait(false)).Number;
             var wasWithdrawn = queueTimeout.CanBeCanceled
                 && await WithdrawOnTimeoutAsync(queueTimeout, cancellation).ConfigureAwait(false);
             if (wasWithdrawn) return false;
             var decision = await _decision.Task.WaitAsync(cancellation).ConfigureAwait(false);
             var answer = Connection.EnsureAccepted(decision)?.Answer;
             if (answer is HoldTold { State: HoldState.Ended } response
-                && GetPermanentRefusal(request, response.Outcome) is { } why)
-                throw new RequestRefusedException($"'{_key}' cannot be held: {why}");
+                && GetPermanentRefusal(request, response.Outcome) is { } refusalReason)
+                throw new RequestRefusedException($"'{_key}' cannot be held: {refusalReason}");
             // Only a granted hold has a token above zero.
             if (answer is HoldTold { State: HoldState.Held } held) Token = held.Token;
             return Token > 0;
@@ -205,8 +205,9 @@ public sealed class Hold : IHold
     {
         // The timeout applies only after the first answer, so that even a zero wait gets a free permit.
         await Task.WhenAny(_queued.Task, _decision.Task).WaitAsync(cancellation).ConfigureAwait(false);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(queueTimeout, cancellation);
-        await ((Task)_decision.Task).WaitAsync(either.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        using var timeoutOrCancellation = CancellationTokenSource.CreateLinkedTokenSource(queueTimeout, cancellation);
+        await ((Task)_decision.Task).WaitAsync(timeoutOrCancellation.Token)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (_decision.Task.IsCompleted) return false;
         // Dispose here, and not through DisposeAsync: a queued request has an entry although it was never held, and
         // the removal of that entry must be awaited.
@@ -237,7 +238,7 @@ public sealed class Hold : IHold
     {
         if (hasEntry && _removeEntries is not null)
             await _removeEntries().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        await _connection.EndCallAsync(_call).ConfigureAwait(false);
+        await _connection.EndCallAsync(_callNumber).ConfigureAwait(false);
         if (hasEntry) await WaitForEntryRemovalAsync().ConfigureAwait(false);
         _pool.Return(_connection);
         await _renewalLoop.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

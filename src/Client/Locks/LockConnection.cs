@@ -14,7 +14,7 @@ internal sealed class LockConnection
     /// The limit of open calls for reading in place. A client with more may be sending a burst, which must not block
     /// for each answer.
     /// </summary>
-    private const int MaxOpenInPlace = 4;
+    private const int MaxOpenCallsForInPlaceRead = 4;
 
     private static readonly TimeSpan IdleTimeout = TimeSpan.FromSeconds(1);
 
@@ -119,7 +119,7 @@ internal sealed class LockConnection
     private ReaderLoan? TryBorrowReader(LockCall call)
     {
         lock (_calls)
-            if (_inPlaceCall is not null || _calls.Count > MaxOpenInPlace)
+            if (_inPlaceCall is not null || _calls.Count > MaxOpenCallsForInPlaceRead)
                 return null;
         if (_connection.Reader is not { } reader || !reader.TryBorrow()) return null;
         _inPlaceCall = call;
@@ -164,9 +164,9 @@ internal sealed class LockConnection
                 if (_calls.TryGetValue(response.Call, out call) && response.IsLast)
                     _calls.Remove(response.Call);
             // Every answer goes to the call's listener. Only the first also completes the task that the client awaits.
-            var isFirst = call?.Receive(response) == true;
+            var isFirstAnswer = call?.Receive(response) == true;
             nextRead = ReadAsync();
-            if (call is null || !isFirst) continue;
+            if (call is null || !isFirstAnswer) continue;
 
             // Completing the call runs the client's continuation, which may block. Leave it to the thread pool in two
             // cases. If the next answer is already there, the continuation would delay that answer. If another call is

@@ -44,7 +44,7 @@ public sealed record NumberedMembership(ulong Sequence, IReadOnlyList<Member> Me
                 // Start waiting for the next view now, because its arrival ends the reading for the current one.
                 nextView = views.MoveNextAsync().AsTask();
                 // A view without members means that this node has left or ended. NotPrimary means "no quorum".
-                var outage = view.Members.Count == 0 ? MembershipEvent.Evicted : MembershipEvent.NotPrimary;
+                var outageEvent = view.Members.Count == 0 ? MembershipEvent.Evicted : MembershipEvent.NotPrimary;
                 if (view.IsQuorate)
                 {
                     var updates = ReadUntilAsync(nextView, FollowAsync(state, view, lastReported));
@@ -54,10 +54,10 @@ public sealed record NumberedMembership(ulong Sequence, IReadOnlyList<Member> Me
                         yield return update;
                     }
                 }
-                else if (lastReported is { Event: not MembershipEvent.Evicted } && lastReported.Event != outage)
+                else if (lastReported is { Event: not MembershipEvent.Evicted } && lastReported.Event != outageEvent)
                 {
                     // Report an outage once, and only after a first membership. An eviction outranks a lost quorum.
-                    lastReported = lastReported with { Event = outage };
+                    lastReported = lastReported with { Event = outageEvent };
                     yield return lastReported;
                 }
             }
@@ -87,8 +87,8 @@ public sealed record NumberedMembership(ulong Sequence, IReadOnlyList<Member> Me
             yield return lastReported with { Event = MembershipEvent.PrimaryRestored };
 
         // If nothing was reported yet, begin with the latest membership.
-        var after = lastReported?.Sequence ?? Math.Max(latestSequence, 1) - 1;
-        await foreach (var topicEvent in topic.ReadAsync(after, cancellation).ConfigureAwait(false))
+        var afterSequence = lastReported?.Sequence ?? Math.Max(latestSequence, 1) - 1;
+        await foreach (var topicEvent in topic.ReadAsync(afterSequence, cancellation).ConfigureAwait(false))
         {
             // The text has the form "lives=NAME:INCARNATION,NAME:INCARNATION".
             var entries = topicEvent.Text["lives=".Length..].Split(',');

@@ -38,13 +38,13 @@ public sealed class XaResourceManager(ITransactionStore store)
     /// Begins a branch in the store, with the caller as its only connection. The id is reserved first, so that a
     /// concurrent call with the same id is refused, and is released again if the branch could not be begun.
     /// </summary>
-    internal async Task<XaCode> BeginAsync(Xid xid, XaBranchState work, CancellationToken cancellation)
+    internal async Task<XaCode> BeginAsync(Xid xid, XaBranchState state, CancellationToken cancellation)
     {
         lock (Gate)
         {
             if (Unprepared.ContainsKey(xid)) return XaCode.DuplicateXid;
             if (Unprepared.Count == MaxBranches) return XaCode.ResourceError;
-            Unprepared.Add(xid, work);
+            Unprepared.Add(xid, state);
         }
 
         try
@@ -53,15 +53,15 @@ public sealed class XaResourceManager(ITransactionStore store)
             var branch = await store.BeginAsync(ToBranchName(xid), cancellation).ConfigureAwait(false);
             lock (Gate)
             {
-                work.Branch = branch;
-                work.ConnectionCount = 1;
+                state.Branch = branch;
+                state.ConnectionCount = 1;
             }
             return XaCode.Ok;
         }
         finally
         {
             lock (Gate)
-                if (work.Branch is null)
+                if (state.Branch is null)
                     Unprepared.Remove(xid);
         }
     }
@@ -71,21 +71,21 @@ public sealed class XaResourceManager(ITransactionStore store)
     internal async Task<XaCode?> FinishAsync(
         Xid xid, Func<ITransactionBranch, Task<XaCode>> finish, CancellationToken cancellation)
     {
-        XaBranchState? work;
+        XaBranchState? state;
         ITransactionBranch branch;
         lock (Gate)
         {
-            if (!Unprepared.TryGetValue(xid, out work)) return null;
-            if (work.Branch is null || work.ConnectionCount > 0) return XaCode.ProtocolError;
-            branch = work.Branch;
-            work.Branch = null;
+            if (!Unprepared.TryGetValue(xid, out state)) return null;
+            if (state.Branch is null || state.ConnectionCount > 0) return XaCode.ProtocolError;
+            branch = state.Branch;
+            state.Branch = null;
         }
 
         try
         {
             // Dispose of the branch when this block ends.
             await using var closing = branch.ConfigureAwait(false);
-            if (!work.IsRollbackOnly) return await finish(branch).ConfigureAwait(false);
+            if (!state.IsRollbackOnly) return await finish(branch).ConfigureAwait(false);
             await branch.RollbackAsync(cancellation).ConfigureAwait(false);
             return XaCode.RolledBack;
         }

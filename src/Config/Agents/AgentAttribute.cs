@@ -52,7 +52,7 @@ internal sealed record AgentAttribute(string Name, string Started)
     public static YamlSequence? Write(IReadOnlyList<AgentAttribute> attributes) =>
         attributes.Count == 0 ? null : new YamlSequence(Place: default, [.. attributes.Select(each => each.Write())]);
 
-    private static YamlScalar? Quote(string? value) => value is null ? null : MappingBuilder.Quote(value);
+    private static YamlScalar? Quote(string? value) => value is null ? null : MappingBuilder.CreateQuotedScalar(value);
 
     private YamlMapping Write() => new MappingBuilder()
         .Add("name", Name)

@@ -46,8 +46,9 @@ internal sealed class AlertsText(ValueReader values)
     {
         var builder = new MappingBuilder().Add("id", alert.Id).Add("path", alert.Path);
         if (!alert.Kinds.SequenceEqual(Alert.DefaultKinds))
-            builder.Add("select", MappingBuilder.Words(alert.Kinds.Select(Alert.FormatKind)));
-        if (alert.Attributes.Count > 0) builder.Add("select-attributes", MappingBuilder.Words(alert.Attributes));
+            builder.Add("select", MappingBuilder.CreateSequence(alert.Kinds.Select(Alert.FormatKind)));
+        if (alert.Attributes.Count > 0)
+            builder.Add("select-attributes", MappingBuilder.CreateSequence(alert.Attributes));
         WriteOptions(builder, alert.Options, AlertOptions.Default);
         var recipients = alert.Recipients.Select(each => WriteRecipient(each, alert.Options));
         if (alert.Recipients.Count > 0) builder.Add("recipients", new YamlSequence(Place: default, [.. recipients]));

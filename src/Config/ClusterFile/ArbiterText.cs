@@ -33,5 +33,5 @@ internal static class ArbiterText
     public static MappingBuilder Write(ArbiterAddress arbiter) => new MappingBuilder()
         .Add("host", arbiter.Host)
         .AddUnless(arbiter.Port == ArbiterAddress.DefaultPort, "port", $"{arbiter.Port}")
-        .Add("fingerprint", arbiter.Fingerprint == "" ? null : MappingBuilder.Quote(arbiter.Fingerprint));
+        .Add("fingerprint", arbiter.Fingerprint == "" ? null : MappingBuilder.CreateQuotedScalar(arbiter.Fingerprint));
 }

@@ -50,8 +50,8 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
         var plugins = options.ReadPlugins(cluster.Get("plugins"), out var mayLoadPlugins);
         // cluster.Finish() reports every key that was not fetched as unknown. So fetch 'components' and 'tickets' now,
         // although they can be parsed only once the configuration exists.
-        var components = cluster.Get("components");
-        var tickets = cluster.Get("tickets");
+        var componentsYaml = cluster.Get("components");
+        var ticketsYaml = cluster.Get("tickets");
         var alerts = new AlertsText(values).Read(cluster.Get("alerts"));
         cluster.MarkUnsupported("dlm");
         cluster.Finish();
@@ -79,8 +79,8 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
         CheckDevicesAndZones(configuration, nodes, cluster.Mapping);
         var componentsReader = new ComponentsReader(values, configuration, extraComponents, mayLoadPlugins);
         var arbitratedTickets = new TicketsText(values, configuration, isRealCluster)
-            .Read(tickets, cluster.Mapping.ItemsOf("constraints"));
-        var chosenComponents = componentsReader.Read(components);
+            .Read(ticketsYaml, cluster.Mapping.ItemsOf("constraints"));
+        var chosenComponents = componentsReader.Read(componentsYaml);
         configuration = configuration with { Components = chosenComponents, ArbitratedTickets = arbitratedTickets };
         var clocks = IndexByNodeNumber(names.Ids, nodes, node => node.Clock, placeholder: ClockModel.Right);
         return new ClusterParts(

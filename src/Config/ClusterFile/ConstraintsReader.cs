@@ -166,7 +166,7 @@ internal sealed class ConstraintsReader(
         var hasAlternatives = phrases[0] is [_, "or", _, ..] or [_, _, "or", _, ..];
         if (!requiresAllPredecessors || hasAlternatives)
         {
-            ReadOrderAfterAny(text, phrases, kind, isSymmetrical);
+            ReadOrderWithAlternatives(text, phrases, kind, isSymmetrical);
             return;
         }
 
@@ -196,7 +196,7 @@ internal sealed class ConstraintsReader(
     /// Reads an order in which any one predecessor is enough: one of <c>a or b</c>, of a tag, or of the instances of a
     /// clone.
     /// </summary>
-    private void ReadOrderAfterAny(YamlScalar text, string[][] phrases, OrderKind kind, bool isSymmetrical)
+    private void ReadOrderWithAlternatives(YamlScalar text, string[][] phrases, OrderKind kind, bool isSymmetrical)
     {
         var alternatives = SplitAtKeyword(phrases[0], "or")
             .SelectMany(words => _subjects.ReadForRelation(text, words, Actions)).ToList();

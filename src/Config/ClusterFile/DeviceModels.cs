@@ -22,16 +22,16 @@ public sealed class DeviceModels
     public void Set(string agent, DeviceModel model) => _models[agent] = model;
 
     public static ReadResult<DeviceModels> Read(string text, string fileName) => FileReader.Read(
-        text, fileName, static (root, values) =>
+        text, fileName, static (root, reader) =>
         {
-            if (values.Mapping(root, "the file") is not { } file) return null;
+            if (reader.Mapping(root, "the file") is not { } file) return null;
             var models = new DeviceModels();
-            foreach (var item in values.List(file.Require("devices"), "'devices'"))
+            foreach (var item in reader.List(file.Require("devices"), "'devices'"))
             {
-                if (values.Mapping(item, "a device") is not { } device) continue;
-                if (values.Scalar(device.Require("agent"), "'agent'") is not { } agent) continue;
-                if (!models._models.TryAdd(agent.Value, FencingReader.ReadModel(values, device)))
-                    values.Diagnostics.Error(agent.Place, Codes.DuplicateName, $"'{agent.Value}' is listed twice");
+                if (reader.Mapping(item, "a device") is not { } device) continue;
+                if (reader.Scalar(device.Require("agent"), "'agent'") is not { } agent) continue;
+                if (!models._models.TryAdd(agent.Value, FencingReader.ReadModel(reader, device)))
+                    reader.Diagnostics.Error(agent.Place, Codes.DuplicateName, $"'{agent.Value}' is listed twice");
                 // Finish reports the keys that nobody has read.
                 device.Finish();
             }

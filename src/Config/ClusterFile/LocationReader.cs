@@ -13,20 +13,21 @@ internal sealed class LocationReader(ValueReader values, GroupIndex groups, Subj
     public static LocationConstraint CreateForNode(Subject subject, string node, int score, string discovery) =>
         new($"{subject} on {node}", [subject.Id], node, score, subject.Role, discovery, Rules: []);
 
-    public List<LocationConstraint> Read(MappingReader constraint, YamlNode node)
+    public List<LocationConstraint> Read(MappingReader constraint, YamlNode locationYaml)
     {
         var scoreNode = constraint.Get("score");
         var scoreAttribute = constraint.Get("score-attribute");
         var hasExactlyOneScore = (scoreNode is null) != (scoreAttribute is null);
         if (!hasExactlyOneScore)
             values.Diagnostics.Error(
-                node.Place, Codes.Contradiction, "a location needs 'score' or 'score-attribute', such as -INFINITY");
-        var score = ScoreText.Read(values, scoreNode, "'score'", otherwise: 0);
+                locationYaml.Place, Codes.Contradiction,
+                "a location needs 'score' or 'score-attribute', such as -INFINITY");
+        var score = ScoreText.Read(values, scoreNode, "'score'", defaultValue: 0);
         var discovery = values.Word(
             constraint.Get("resource-discovery"), "'resource-discovery'", LocationConstraint.Always,
             ("always", LocationConstraint.Always), ("never", LocationConstraint.Never),
             ("exclusive", LocationConstraint.Exclusive));
-        if (values.Scalar(node, "'location'") is not { } text) return [];
+        if (values.Scalar(locationYaml, "'location'") is not { } text) return [];
         var words = text.Value.Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var ifIndex = Array.IndexOf(words, "if");
         List<LocationConstraint> constraints = [];

@@ -15,7 +15,7 @@ namespace Ocf.Scenarios;
 /// </para>
 /// </remarks>
 internal sealed class ResourcesReader(
-    ValueReader values, NodeNames nodes, ClusterProperties properties, ResourceSets sets)
+    ValueReader values, NodeNames nodes, ClusterProperties properties, ResourceSets templatesAndTags)
 {
     /// <summary>
     /// The location constraints with score zero that allow resources on nodes in an opt-in cluster, which is one with
@@ -35,7 +35,7 @@ internal sealed class ResourcesReader(
     {
         foreach (var item in values.List(node, "'resources'"))
         {
-            var definition = DatabaseResourceReader.ApplyImpliedSettings(sets.ApplyTemplate(item));
+            var definition = DatabaseResourceReader.ApplyImpliedSettings(templatesAndTags.ApplyTemplate(item));
             if (values.MappingWithId(definition, "resource") is { } resource) ReadTopLevelResource(resource);
         }
 
@@ -80,7 +80,7 @@ internal sealed class ResourcesReader(
                     $"{label} has both 'agent' and 'group'; it is one or the other");
             reader.Get("agent"); // Marks the key as known, so that it is not reported twice.
             foreach (var item in values.List(membersNode, "'group'"))
-                if (values.MappingWithId(sets.ApplyTemplate(item), "resource") is { } member)
+                if (values.MappingWithId(templatesAndTags.ApplyTemplate(item), "resource") is { } member)
                     resources.Add(ReadMember(member, inherited));
             if (resources.Count == 0)
                 values.Diagnostics.Error(membersNode.Place, Codes.BadCluster, $"group '{id}' is empty");
@@ -248,7 +248,7 @@ internal sealed class ResourcesReader(
             foreach (var (key, value) in mapping.Mapping.Entries)
             {
                 if (nodes.Find(key.Value, key.Place) is not { } found) continue;
-                var score = ScoreText.Read(values, value, label, otherwise: 0);
+                var score = ScoreText.Read(values, value, label, defaultValue: 0);
                 scores[found.Index] = Score.Add(scores[found.Index], sign * score);
                 // In an opt-in cluster a score of zero admits the resource, whereas a missing score does not.
                 if (scores[found.Index] == 0 && !properties.SymmetricCluster)

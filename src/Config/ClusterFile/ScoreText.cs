@@ -15,12 +15,12 @@ internal static class ScoreText
     };
 
     /// <summary>
-    /// Parses a score, or returns <paramref name="otherwise"/> if it is absent or invalid. <paramref name="where"/>
-    /// names the key in error messages.
+    /// Parses a score, or returns <paramref name="defaultValue"/> if it is absent or invalid.
+    /// <paramref name="keyDescription"/> names the key in error messages.
     /// </summary>
-    public static int Read(ValueReader values, YamlNode? node, string where, int otherwise)
+    public static int Read(ValueReader values, YamlNode? node, string keyDescription, int defaultValue)
     {
-        if (values.Scalar(node, where) is not { } scalar) return otherwise;
+        if (values.Scalar(node, keyDescription) is not { } scalar) return defaultValue;
         switch (scalar.Value)
         {
             case "INFINITY" or "+INFINITY":
@@ -28,7 +28,8 @@ internal static class ScoreText
             case "-INFINITY":
                 return Score.MinusInfinity;
             default:
-                return values.Number(scalar, $"{where} (a score)", otherwise, Score.MinusInfinity, Score.Infinity);
+                return values.Number(
+                    scalar, $"{keyDescription} (a score)", defaultValue, Score.MinusInfinity, Score.Infinity);
         }
     }
 }

@@ -23,7 +23,7 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
         var arbiters = ticket.Arbiters.Select(arbiter => ArbiterText.Write(arbiter).Mapping);
         return new MappingBuilder()
             .Add("id", ticket.Id)
-            .Add("sites", MappingBuilder.Words(ticket.Sites))
+            .Add("sites", MappingBuilder.CreateSequence(ticket.Sites))
             .Add("arbiters", new YamlSequence(Place: default, [.. arbiters]))
             .AddTime("expire", ticket.Expire, ArbitratedTicket.DefaultDuration)
             .AddTime("acquire-after", ticket.AcquireAfter, ArbitratedTicket.DefaultDuration)
@@ -153,18 +153,19 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
     /// <summary>Checks that the resources that need the ticket stop in time when a site loses it.</summary>
     private void CheckResources(ArbitratedTicket ticket, YamlMapping mapping)
     {
-        foreach (var each in cluster.Tickets.Where(each => each.Ticket == ticket.Id))
+        foreach (var constraint in cluster.Tickets.Where(constraint => constraint.Ticket == ticket.Id))
         {
-            if (each.LossPolicy is not ("freeze" or TicketConstraint.Fences)) continue;
-            var danger = each.LossPolicy == "freeze"
+            if (constraint.LossPolicy is not ("freeze" or TicketConstraint.Fences)) continue;
+            var danger = constraint.LossPolicy == "freeze"
                 ? "keeps it running while another site starts it"
                 : "needs a quorum that a site may lose together with its ticket";
-            ReportError(mapping, Codes.Contradiction, $"'{each.Id}' has 'loss-policy: {each.LossPolicy}', which "
+            ReportError(
+                mapping, Codes.Contradiction, $"'{constraint.Id}' has 'loss-policy: {constraint.LossPolicy}', which "
                 + danger + "; with arbiters use 'stop' or 'demote'");
         }
 
         var bindings = TicketBinding.ListAll(cluster with { ArbitratedTickets = [ticket] }).ToList();
-        if (bindings.Find(each => each.Resource.AllowsMigration) is { Resource.Id: var migrating })
+        if (bindings.Find(constraint => constraint.Resource.AllowsMigration) is { Resource.Id: var migrating })
             ReportError(mapping, Codes.Contradiction,
                 $"'{migrating}' could arrive on a node after the ticket has expired; remove its 'allow-migrate'");
         var (minimum, slowest) = GetMinAcquireAfter(ticket, cluster);

@@ -19,7 +19,7 @@ public static class UniqueCloneText
     /// <summary>Expands the clone's pattern into one resource group for each instance.</summary>
     public static IEnumerable<ResourceGroup> Instances(UniqueClone clone)
     {
-        var index = clone.Pattern.Members[0].Index;
+        var nextResourceIndex = clone.Pattern.Members[0].Index;
         for (var number = 0; number < clone.Max; number++)
         {
             var instance = new CloneInstance(clone, number);
@@ -31,7 +31,7 @@ public static class UniqueCloneText
             foreach (var member in templates)
                 members.Add(member with
                 {
-                    Index = index++,
+                    Index = nextResourceIndex++,
                     Id = $"{member.Id}-{number}",
                     Instance = instance,
                     Parameters = [.. member.Parameters.Select(each => ExpandPlaceholders(each, number, address))],

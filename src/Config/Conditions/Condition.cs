@@ -17,7 +17,7 @@ public sealed class Condition
     /// <summary>
     /// The subexpressions whose values an explanation shows, from left to right, such as <c>active(vip)</c>.
     /// </summary>
-    private readonly List<ConditionNode> _parts = [];
+    private readonly List<ConditionNode> _subexpressions = [];
 
     internal Condition(string text, Place place, BooleanNode root, IReadOnlyList<string> nodeNames)
     {
@@ -26,7 +26,7 @@ public sealed class Condition
         Column = place.Column;
         _root = root;
         _nodeNames = nodeNames;
-        root.Visit(_parts.Add);
+        root.Visit(_subexpressions.Add);
     }
 
     /// <summary>Reads a condition about a live cluster, as an administrator types it.</summary>
@@ -74,7 +74,7 @@ public sealed class Condition
     internal (bool? Holds, string Explanation) Evaluate() => (_root.Holds(default), Explain(default(Scope)));
 
     /// <summary>Returns whether the condition calls the function with that name.</summary>
-    internal bool CallsFunction(string functionName) => _parts.Exists(part =>
+    internal bool CallsFunction(string functionName) => _subexpressions.Exists(part =>
     {
         var parenthesis = part.Text.IndexOf('(');
         return parenthesis >= 0 && part.Text[..parenthesis].Trim() == functionName;
@@ -87,7 +87,7 @@ public sealed class Condition
     {
         var scope = new Scope(facts, LoopNode: default);
         var digest = 0UL;
-        foreach (var part in _parts)
+        foreach (var part in _subexpressions)
         {
             var value = part switch
             {
@@ -107,7 +107,7 @@ public sealed class Condition
     public override string ToString() => Text;
 
     private string Explain(Scope scope) =>
-        string.Join(", ", _parts.Select(node => $"{node.Text} is {FormatValue(node, scope)}").Distinct());
+        string.Join(", ", _subexpressions.Select(node => $"{node.Text} is {FormatValue(node, scope)}").Distinct());
 
     private string FormatValue(ConditionNode node, Scope scope)
     {

@@ -128,7 +128,7 @@ internal sealed class ConditionBinder
         if (!_isLoopNodeAllowed)
             throw CreateError(
                 syntax, Codes.UnknownNode, "'$node' means something only inside the 'each' of a 'rolling' step");
-        return new LoopNodeNode();
+        return new LoopVariableNodes();
     }
 
     private UnionNodes BindList(ListSyntax syntax) => new([.. syntax.Items.Select(BindNodes)]);

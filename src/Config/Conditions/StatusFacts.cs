@@ -43,7 +43,7 @@ internal sealed class StatusFacts(ClusterSnapshot snapshot)
         DefineResourceCount("promoted", indices => Resources.GetPromotedNodes(indices).Count),
         DefineResourceNodes("primary", Resources.GetPromotedNodes),
         DefineResourceCount("failcount", Resources.GetFailCount),
-        FindLiveFact("active_on(").WithImplementation(CreateActiveOnNode),
+        FindLiveFact("active_on(").WithImplementation(CreateActiveOnExpression),
         DefineNodePredicate("standby", _cluster.IsStandby),
         Fact.Of("stable", GetHelpText("stable"), _ => _cluster.IsStable),
         DefineNodeCount("awaited", _cluster.CountAwaitedClients),
@@ -59,7 +59,7 @@ internal sealed class StatusFacts(ClusterSnapshot snapshot)
         Condition.Of(condition, BuildConfiguration(snapshot.Status), All).Evaluate();
 
     /// <summary>Implements <c>active_on(nodes)</c> and <c>active_on(nodes, resource)</c>.</summary>
-    private BoundedSum CreateActiveOnNode(Argument[] arguments, string text)
+    private BoundedSum CreateActiveOnExpression(Argument[] arguments, string text)
     {
         var resources = arguments.Length > 1 ? arguments[1].Indices : null;
         return new BoundedSum(node => Resources.CountActiveOn(node, resources), arguments[0].Nodes) { Text = text };

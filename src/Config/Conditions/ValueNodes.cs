@@ -36,7 +36,7 @@ internal sealed class ConstantNodes(NodeSet nodes) : NodesNode
 }
 
 /// <summary>The value of <c>$node</c> inside a <c>rolling</c> step.</summary>
-internal sealed class LoopNodeNode : NodesNode
+internal sealed class LoopVariableNodes : NodesNode
 {
     public override NodeSet? Value(in Scope scope) => NodeSet.Of(scope.LoopNode);
 }

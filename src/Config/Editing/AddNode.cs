@@ -11,7 +11,7 @@ internal sealed record AddNode(NodeConfiguration Node, int Number) : FileEdit
         if (nodes.KeyOfNode(Node.Name) is not null)
             return new EditFault(EditFaultKind.Exists, $"there is a node '{Node.Name}' already");
         var previousNodeNames = DeviceTree.NodesOf(file);
-        var addresses = MappingBuilder.Words(Node.Addresses);
+        var addresses = MappingBuilder.CreateSequence(Node.Addresses);
         // A single address is written without a list.
         var entry =
             new MappingBuilder().Add("address", addresses.Items is [var singleAddress] ? singleAddress : addresses)

@@ -60,31 +60,31 @@ public static class ClusterList
     internal static YamlMapping WithParameters(YamlMapping file, Func<string, string, string> replace)
     {
         // The Boolean parameter of the local functions is true anywhere below a key whose values may be secrets.
-        return ReplaceInMapping(WithoutExtensionKeys(file), isParameter: false);
+        return ReplaceInMapping(WithoutExtensionKeys(file), isInSecretSection: false);
 
         // Drop the top-level "x-" keys, which only hold YAML anchors. A secret there has no key that would reveal it.
         static YamlMapping WithoutExtensionKeys(YamlMapping root) =>
             root with { Entries = [.. root.Entries.Where(each => !ClusterFileReader.IsExtension(each.Key.Value))] };
 
-        YamlMapping ReplaceInMapping(YamlMapping mapping, bool isParameter) =>
-            mapping with { Entries = [.. mapping.Entries.Select(each => ReplaceInEntry(each, isParameter))] };
+        YamlMapping ReplaceInMapping(YamlMapping mapping, bool isInSecretSection) =>
+            mapping with { Entries = [.. mapping.Entries.Select(each => ReplaceInEntry(each, isInSecretSection))] };
 
-        YamlEntry ReplaceInEntry(YamlEntry entry, bool isParameter)
+        YamlEntry ReplaceInEntry(YamlEntry entry, bool isInSecretSection)
         {
             var key = entry.Key.Value;
             // A file with errors may have a password anywhere. The key 'token' is a timeout, and no secret.
             var isMisplacedPassword = Resources.ParameterName.IsPassword(key) && key != "token";
             var isSectionWithSecrets = key is "params" or "exec" or "recipients" or EnvironmentText.Key;
-            var mayBeSecret = isParameter || isMisplacedPassword || isSectionWithSecrets;
+            var mayBeSecret = isInSecretSection || isMisplacedPassword || isSectionWithSecrets;
             return entry with { Value = ReplaceInNode(entry.Value, key, mayBeSecret) };
         }
 
-        YamlNode ReplaceInNode(YamlNode node, string name, bool isParameter) => node switch
+        YamlNode ReplaceInNode(YamlNode node, string name, bool isInSecretSection) => node switch
         {
-            YamlMapping mapping => ReplaceInMapping(mapping, isParameter),
+            YamlMapping mapping => ReplaceInMapping(mapping, isInSecretSection),
             YamlSequence list =>
-                list with { Items = [.. list.Items.Select(each => ReplaceInNode(each, name, isParameter))] },
-            YamlScalar scalar when isParameter => scalar with { Value = replace(name, scalar.Value) },
+                list with { Items = [.. list.Items.Select(each => ReplaceInNode(each, name, isInSecretSection))] },
+            YamlScalar scalar when isInSecretSection => scalar with { Value = replace(name, scalar.Value) },
             _ => node,
         };
     }

@@ -13,8 +13,8 @@ internal static class CommandedModes
     private static readonly string[] Modes = ["fencing-disarmed", "maintenance-mode", "stop-all-resources"];
 
     /// <summary>Returns the modes for which the text of a cluster file has a marker.</summary>
-    public static IEnumerable<string> FindMarkedModes(string file) =>
-        Modes.Where(mode => file.Contains(MarkerPrefix + mode, StringComparison.Ordinal));
+    public static IEnumerable<string> FindMarkedModes(string fileText) =>
+        Modes.Where(mode => fileText.Contains(MarkerPrefix + mode, StringComparison.Ordinal));
 
     /// <summary>Adds markers for the modes that a command has changed.</summary>
     public static string MarkChangedModes(string before, string after)
@@ -27,75 +27,75 @@ internal static class CommandedModes
     /// Returns the new file with the modes added that commands have switched on in the running file. A mode that the
     /// new file sets or marks itself is left as it is.
     /// </summary>
-    public static string PreserveModes(string runningFile, string file)
+    public static string PreserveModes(string runningText, string fileText)
     {
-        var unmarkedModes = FindMarkedModes(runningFile).Except(FindMarkedModes(file));
+        var unmarkedModes = FindMarkedModes(runningText).Except(FindMarkedModes(fileText));
         var omittedModes =
-            unmarkedModes.Where(mode => ReadMode(mode, runningFile) == true && ReadMode(mode, file) is null);
-        return omittedModes.Aggregate(file, (text, mode) => WithMarker(WithMode(text, mode, true), mode));
+            unmarkedModes.Where(mode => ReadMode(mode, runningText) == true && ReadMode(mode, fileText) is null);
+        return omittedModes.Aggregate(fileText, (text, mode) => WithMarker(WithMode(text, mode, true), mode));
     }
 
     /// <summary>
     /// Adjusts an earlier revision for a rollback, so that it neither ends a mode that a command has set nor brings one
     /// back.
     /// </summary>
-    public static string PreserveModesInRollback(string runningFile, string earlierFile)
+    public static string PreserveModesInRollback(string runningText, string earlierText)
     {
-        foreach (var mode in FindMarkedModes(runningFile).Union(FindMarkedModes(earlierFile)).ToArray())
+        foreach (var mode in FindMarkedModes(runningText).Union(FindMarkedModes(earlierText)).ToArray())
         {
-            earlierFile = WithMode(earlierFile, mode, ReadMode(mode, runningFile));
-            earlierFile = WithoutMarker(earlierFile, mode);
-            if (FindMarkedModes(runningFile).Contains(mode)) earlierFile = WithMarker(earlierFile, mode);
+            earlierText = WithMode(earlierText, mode, ReadMode(mode, runningText));
+            earlierText = WithoutMarker(earlierText, mode);
+            if (FindMarkedModes(runningText).Contains(mode)) earlierText = WithMarker(earlierText, mode);
         }
 
-        return earlierFile;
+        return earlierText;
     }
 
     /// <summary>
     /// Copies the running file's markers to a new file. <see cref="PreserveModes"/> then carries no mode over, so the
     /// new file overrides the modes that commands have set.
     /// </summary>
-    public static string OverrideModes(string runningFile, string file) =>
-        FindMarkedModes(runningFile).Aggregate(file, WithMarker);
+    public static string OverrideModes(string runningText, string fileText) =>
+        FindMarkedModes(runningText).Aggregate(fileText, WithMarker);
 
     /// <summary>The modes that are on in only one of two files, with their state in the first.</summary>
-    public static IEnumerable<(string Mode, bool IsOn)> FindDifferingModes(string file, string other) =>
+    public static IEnumerable<(string Mode, bool IsOn)> FindDifferingModes(string fileText, string otherText) =>
         from mode in Modes
-        let isOn = ReadMode(mode, file) == true
-        where isOn != (ReadMode(mode, other) == true)
+        let isOn = ReadMode(mode, fileText) == true
+        where isOn != (ReadMode(mode, otherText) == true)
         select (mode, isOn);
 
     public static string GetCommandToEndMode(string mode) =>
         mode == "fencing-disarmed" ? "ocf fence arm" : $"ocf property set {mode}=false";
 
     /// <summary>Removes the markers of modes that are back at their defaults.</summary>
-    public static string RemoveStaleMarkers(string file) =>
-        FindMarkedModes(file).Where(mode => ReadMode(mode, file) is null).Aggregate(file, WithoutMarker);
+    public static string RemoveStaleMarkers(string fileText) =>
+        FindMarkedModes(fileText).Where(mode => ReadMode(mode, fileText) is null).Aggregate(fileText, WithoutMarker);
 
     /// <summary>Returns whether the file switches a mode on or off, or null if it does not set the mode.</summary>
-    private static bool? ReadMode(string mode, string file)
+    private static bool? ReadMode(string mode, string fileText)
     {
-        if (!file.Contains(mode, StringComparison.Ordinal)) return null;
-        var source = new SourceText(fileName: "", file);
+        if (!fileText.Contains(mode, StringComparison.Ordinal)) return null;
+        var source = new SourceText(fileName: "", fileText);
         var root = YamlTree.Read(source, new Diagnostics(source)) as YamlMapping;
         return (root?.Find("properties") as YamlMapping)?.FlagOf(mode);
     }
 
     /// <summary>Returns the file with a mode switched on or off. A null value removes the property.</summary>
-    private static string WithMode(string file, string mode, bool? value)
+    private static string WithMode(string fileText, string mode, bool? value)
     {
-        if (ReadMode(mode, file) == value) return file;
+        if (ReadMode(mode, fileText) == value) return fileText;
         var edit = new SetProperties([$"{mode}={value?.ToString().ToLowerInvariant()}"]);
-        return edit.Change(file, out _) ?? file;
+        return edit.Change(fileText, out _) ?? fileText;
     }
 
-    private static string WithMarker(string file, string mode)
+    private static string WithMarker(string fileText, string mode)
     {
-        if (FindMarkedModes(file).Contains(mode)) return file;
-        var lineBreak = file.EndsWith('\n') ? "" : "\n";
-        return $"{file}{lineBreak}{MarkerPrefix}{mode}\n";
+        if (FindMarkedModes(fileText).Contains(mode)) return fileText;
+        var lineBreak = fileText.EndsWith('\n') ? "" : "\n";
+        return $"{fileText}{lineBreak}{MarkerPrefix}{mode}\n";
     }
 
-    private static string WithoutMarker(string file, string mode) =>
-        string.Join('\n', file.Split('\n').Where(line => line.Trim() != MarkerPrefix + mode));
+    private static string WithoutMarker(string fileText, string mode) =>
+        string.Join('\n', fileText.Split('\n').Where(line => line.Trim() != MarkerPrefix + mode));
 }

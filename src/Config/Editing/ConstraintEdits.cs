@@ -39,7 +39,7 @@ public sealed record SetProperties(IReadOnlyList<string> Words) : FileEdit
             file = file.Put("properties", name, value);
             // 'routers' is a list, which the command separates by commas.
             if (name == "routers" && value != "" && file.Find("properties") is YamlMapping properties)
-                file = file.Put("properties", properties.Put(name, MappingBuilder.Words(value.Split(','))));
+                file = file.Put("properties", properties.Put(name, MappingBuilder.CreateSequence(value.Split(','))));
         }
 
         return null;

@@ -56,7 +56,7 @@ internal static class ConstraintTree
         var constraint = new MappingBuilder().Add(words[0], sentence).Mapping;
         foreach (var option in options)
             if (option.Split('=', 2) is [var name, var value])
-                constraint = constraint.Put(name, MappingBuilder.Word(value));
+                constraint = constraint.Put(name, MappingBuilder.CreateScalar(value));
         file = file.PutItems(Constraints, [.. file.ItemsOf(Constraints), constraint]);
         return null;
     }
@@ -104,7 +104,7 @@ internal static class ConstraintTree
                     " or ", alternatives.Where(each => !deletedIds.Contains(each.Split(' ')[^1])).Distinct());
                 if (remainingAlternatives == "") continue;
                 remaining.Add(constraint.Put(
-                    "order", MappingBuilder.Word($"{remainingAlternatives} then {string.Join(' ', then)}")));
+                    "order", MappingBuilder.CreateScalar($"{remainingAlternatives} then {string.Join(' ', then)}")));
             }
             else
             {
@@ -113,7 +113,7 @@ internal static class ConstraintTree
                 var others = subjects.Where(each => !deletedIds.Contains(each[^1])).ToList();
                 if (others.Count < 2) continue;
                 var chain = string.Join(" then ", others.Select(each => string.Join(' ', each)));
-                remaining.Add(constraint.Put("order", MappingBuilder.Word(chain)));
+                remaining.Add(constraint.Put("order", MappingBuilder.CreateScalar(chain)));
             }
         }
 
@@ -144,7 +144,7 @@ internal static class ConstraintTree
 
             return string.Join(' ', words) == FormatName(constraint)
                 ? constraint
-                : constraint.Put(words[0], MappingBuilder.Word(string.Join(' ', words[1..])));
+                : constraint.Put(words[0], MappingBuilder.CreateScalar(string.Join(' ', words[1..])));
         }
     }
 

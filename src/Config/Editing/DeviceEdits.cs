@@ -57,7 +57,7 @@ internal sealed record UpdateDevice(string Id, IReadOnlyList<string> Words) : Fi
 
         var nodes = DeviceTree.NodesOf(file);
         // The targets may have to follow a changed host map, which maps node names to plugs.
-        device = MappedTargets.AfterUpdate(previous, device, nodes);
+        device = MappedTargets.DeriveTargetsAfterUpdate(previous, device, nodes);
         var delayError = delay is null ? null : PutDelay(ref device, delay, nodes);
         if (delayError is not null) return EditFault.Misread(delayError);
         file = DeviceTree.Replace(file, previous, [device]);
@@ -78,10 +78,10 @@ internal sealed record UpdateDevice(string Id, IReadOnlyList<string> Words) : Fi
     {
         _ when value == "" => null,
         "targets" or "resources" when value != "all" =>
-            MappingBuilder.Words(value.Split([' ', ',', ';'], StringSplitOptions.RemoveEmptyEntries)),
+            MappingBuilder.CreateSequence(value.Split([' ', ',', ';'], StringSplitOptions.RemoveEmptyEntries)),
         "delay" or "target-delay" => BuildDelayMapping(HostMap.Read(value)),
-        "timeout" or "delay-max" => MappingBuilder.Word(ResourceSettingsParser.WithUnit(value)),
-        _ => MappingBuilder.Word(value),
+        "timeout" or "delay-max" => MappingBuilder.CreateScalar(ResourceSettingsParser.WithUnit(value)),
+        _ => MappingBuilder.CreateScalar(value),
     };
 
     private static YamlMapping BuildDelayMapping(IEnumerable<(string Node, string Time)> delays)

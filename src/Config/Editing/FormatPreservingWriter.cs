@@ -41,11 +41,11 @@ internal sealed class FormatPreservingWriter
     /// Writes a mapping or list whose original lines run from <paramref name="start"/> to just before
     /// <paramref name="end"/>. These indices count from 0, whereas the lines of a <see cref="Place"/> count from 1.
     /// </summary>
-    private void WriteParts(YamlNode old, YamlNode changed, int start, int end)
+    private void WriteParts(YamlNode original, YamlNode changed, int start, int end)
     {
-        var parts = PartsOf(old);
+        var parts = PartsOf(original);
         // The text before the first key, such as "  - ", if this mapping is an item of a list; otherwise empty.
-        var dashPrefix = old is YamlMapping ? RemoveDash(parts[0].Place) : "";
+        var dashPrefix = original is YamlMapping ? RemoveDash(parts[0].Place) : "";
         int[] partStarts = [.. parts.Select(FindFirstLine)];
         var endOfParts = end;
         // Comments after the last part belong to no part, and stay below anything that is added.
@@ -60,13 +60,13 @@ internal sealed class FormatPreservingWriter
             var oldIndex = parts.FindIndex(each => each.Place == part.Place);
             if (oldIndex < 0)
             {
-                WriteNew(old, part, GetPartIndent(partStarts[0], old));
+                WriteNew(original, part, GetPartIndent(partStarts[0], original));
                 continue;
             }
 
             // A part's lines end where the next part begins.
             var partEnd = oldIndex + 1 < partStarts.Length ? partStarts[oldIndex + 1] : endOfParts;
-            WritePart(old, parts[oldIndex], part, partStarts[oldIndex], partEnd);
+            WritePart(original, parts[oldIndex], part, partStarts[oldIndex], partEnd);
         }
 
         // Put the removed dash back, on the first line that is neither blank nor a comment.
@@ -90,16 +90,16 @@ internal sealed class FormatPreservingWriter
     }
 
     /// <summary>Copies an unchanged part, edits a block mapping or list in place, and rewrites any other.</summary>
-    private void WritePart(YamlNode container, Part old, Part part, int start, int end)
+    private void WritePart(YamlNode container, Part oldPart, Part newPart, int start, int end)
     {
-        if (old.Value.ContentEquals(part.Value))
+        if (oldPart.Value.ContentEquals(newPart.Value))
         {
             CopyLines(start, end);
             return;
         }
 
-        var before = old.Value;
-        var after = part.Value;
+        var before = oldPart.Value;
+        var after = newPart.Value;
         // If both values have an anchor, compare what is inside the anchors.
         if (before is YamlAnchored oldAnchored && after is YamlAnchored newAnchored)
         {
@@ -116,15 +116,15 @@ internal sealed class FormatPreservingWriter
             return;
         }
 
-        var partLine = old.Place.Line - 1;
+        var partLine = oldPart.Place.Line - 1;
         CopyLines(start, partLine); // Keep the comments above the part.
-        WriteNew(container, part, GetPartIndent(partLine, container));
+        WriteNew(container, newPart, GetPartIndent(partLine, container));
     }
 
     private void WriteNew(YamlNode container, Part part, int indent)
     {
         YamlNode wrapper = container is YamlMapping
-            ? new YamlMapping(Place: default, [new YamlEntry(part.Key ?? MappingBuilder.Word(""), part.Value)])
+            ? new YamlMapping(Place: default, [new YamlEntry(part.Key ?? MappingBuilder.CreateScalar(""), part.Value)])
             : new YamlSequence(Place: default, [part.Value]);
         // Write the part below a dummy key. Then drop that key's line, and the two spaces by which it indents the part.
         const string dummyKey = "x";

@@ -11,7 +11,7 @@ internal static class MappedTargets
 {
     /// <summary>Returns an updated device with its targets derived again, if the update changed its map.</summary>
     /// <param name="nodes">The names of the cluster's nodes.</param>
-    public static YamlMapping AfterUpdate(YamlMapping previous, YamlMapping device, string[] nodes)
+    public static YamlMapping DeriveTargetsAfterUpdate(YamlMapping previous, YamlMapping device, string[] nodes)
     {
         var hasNewTargets = !ReferenceEquals(device.Find("targets"), previous.Find("targets"));
         var mappedNames = GetMappedNames(device);
@@ -21,7 +21,7 @@ internal static class MappedTargets
         if (hasCustomTargets) return device;
         // A map that names no node has a typo. Use its names anyway, so that the file's validation reports them.
         var mappedNodes = Array.FindAll(mappedNames, name => nodes.Any(node => NodeName.Same(node, name)));
-        return device.Put("targets", MappingBuilder.Words(mappedNodes.Length > 0 ? mappedNodes : mappedNames));
+        return device.Put("targets", MappingBuilder.CreateSequence(mappedNodes.Length > 0 ? mappedNodes : mappedNames));
     }
 
     /// <summary>Adds a new node to the device's targets, if they follow the map and the map names that node.</summary>
@@ -31,7 +31,7 @@ internal static class MappedTargets
         var becomesTarget =
             TargetsMatchMap(device, nodes) && GetMappedNames(device).Any(name => NodeName.Same(name, added));
         if (!becomesTarget) return device;
-        return device.Put("targets", MappingBuilder.Words([.. DeviceTree.TargetsOf(device), added]));
+        return device.Put("targets", MappingBuilder.CreateSequence([.. DeviceTree.TargetsOf(device), added]));
     }
 
     /// <summary>Returns whether the targets are exactly those nodes of the cluster that the map names.</summary>

@@ -97,7 +97,8 @@ internal sealed record RenameResource(string Id, string NewId) : FileEdit
     internal override EditFault? Change(ref YamlMapping file)
     {
         var ids = ResourceTree.IdsOf(file).ToHashSet();
-        if (ResourceTree.Replace(file, Id, found => found.Put("id", MappingBuilder.Word(NewId))) is not { } changed)
+        if (ResourceTree.Replace(file, Id, found => found.Put("id", MappingBuilder.CreateScalar(NewId)))
+            is not { } changed)
             return ResourceTree.CreateUnknownResourceFault(file, Id);
         if (Id == NewId) return null;
         if (ids.Contains(NewId)) return new EditFault(EditFaultKind.Exists, $"there is a resource '{NewId}' already");
@@ -134,7 +135,7 @@ internal sealed record RenameResource(string Id, string NewId) : FileEdit
 
         YamlNode RenameItem(YamlNode item) =>
             item is YamlScalar word && newIdByOldId.TryGetValue(word.Value, out var id)
-                ? MappingBuilder.Word(id)
+                ? MappingBuilder.CreateScalar(id)
                 : item;
     }
 }

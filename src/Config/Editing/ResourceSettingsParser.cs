@@ -110,7 +110,7 @@ internal sealed class ResourceSettingsParser(YamlMapping resource)
             return $"'op {_action}' has no '{name}'; it takes " + validNames;
         }
 
-        Resource = Resource.Put(key, value == "" ? null : MappingBuilder.Word(WithUnit(value)));
+        Resource = Resource.Put(key, value == "" ? null : MappingBuilder.CreateScalar(WithUnit(value)));
         return null;
     }
 }

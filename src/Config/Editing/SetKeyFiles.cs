@@ -6,8 +6,8 @@ public sealed record SetKeyFiles(string KeyFile, string FormerKeyFile) : FileEdi
 {
     internal override EditFault? Change(ref YamlMapping file)
     {
-        file = file.Put("key-file", MappingBuilder.Word(KeyFile))
-            .Put("former-key-file", FormerKeyFile == "" ? null : MappingBuilder.Word(FormerKeyFile));
+        file = file.Put("key-file", MappingBuilder.CreateScalar(KeyFile))
+            .Put("former-key-file", FormerKeyFile == "" ? null : MappingBuilder.CreateScalar(FormerKeyFile));
         return null;
     }
 }

@@ -31,7 +31,7 @@ internal sealed class ClusterWriter(
         var builder = new MappingBuilder()
             .AddUnless(_cluster.Name == defaultName, "name", _cluster.Name)
             .AddUnless(_cluster.Revision == 0, "revision", $"{_cluster.Revision}")
-            .Add("networks", _cluster.Networks.Count > 0 ? MappingBuilder.Words(_cluster.Networks) : null)
+            .Add("networks", _cluster.Networks.Count > 0 ? MappingBuilder.CreateSequence(_cluster.Networks) : null)
             .Add("nodes", WriteNodes())
             .AddUnlessEmpty("quorum", QuorumWriter.Write(_cluster.Quorum))
             .AddUnlessEmpty("timing", WriteTiming())
@@ -58,7 +58,9 @@ internal sealed class ClusterWriter(
         var builder = new MappingBuilder();
         if (_cluster.Plugins is not { } plugins) return builder;
         builder.Add("folder", plugins.Folder);
-        return plugins.Licenses.Count == 0 ? builder : builder.Add("licenses", MappingBuilder.Words(plugins.Licenses));
+        return plugins.Licenses.Count == 0
+            ? builder
+            : builder.Add("licenses", MappingBuilder.CreateSequence(plugins.Licenses));
     }
 
     private MappingBuilder WriteComponents()
@@ -83,7 +85,7 @@ internal sealed class ClusterWriter(
 
         // If no node has any setting, a list of names is enough.
         var haveNoSettings = nodes.Mapping.Entries.All(entry => entry.Value is YamlMapping { Entries.Count: 0 });
-        return haveNoSettings ? MappingBuilder.Words(_cluster.Names) : nodes.Mapping;
+        return haveNoSettings ? MappingBuilder.CreateSequence(_cluster.Names) : nodes.Mapping;
     }
 
     private static MappingBuilder WriteNode(NodeConfiguration node, ClockModel model)
@@ -99,7 +101,7 @@ internal sealed class ClusterWriter(
             .AddUnless(node.Zone == "", "zone", node.Zone)
             // One address is written as a scalar, and several as a list.
             .AddUnless(node.Addresses.Count != 1, "address", node.Address)
-            .Add("address", node.Addresses.Count > 1 ? MappingBuilder.Words(node.Addresses) : null)
+            .Add("address", node.Addresses.Count > 1 ? MappingBuilder.CreateSequence(node.Addresses) : null)
             .AddUnless(!hasCustomPort, "port", $"{node.Port}")
             .AddUnlessEmpty("utilization", WriteUtilization(node.Utilization))
             .AddUnlessEmpty("attributes", ParameterText.Write(node.Attributes))
@@ -148,7 +150,7 @@ internal sealed class ClusterWriter(
             .AddFlag("shutdown-lock", properties.ShutdownLock)
             .AddTime("shutdown-lock-limit", properties.ShutdownLockLimit)
             .AddUnless(!properties.IsFounded, "initial-cluster-state", "existing")
-            .Add("routers", properties.Routers.Count > 0 ? MappingBuilder.Words(properties.Routers) : null)
+            .Add("routers", properties.Routers.Count > 0 ? MappingBuilder.CreateSequence(properties.Routers) : null)
             .AddUnlessEmpty(EnvironmentText.Key, ParameterText.Write(properties.AgentEnvironment))
             .AddTime("sick-node-handover", properties.SickNodeHandover)
             .AddFlag("impaired-node-waits", properties.ImpairedNodeWaits, defaults.ImpairedNodeWaits)
@@ -169,14 +171,14 @@ internal sealed class ClusterWriter(
     {
         var builder = new MappingBuilder().Add("id", device.Id).Add("agent", device.Agent);
         if (device.Targets == _cluster.AllNodes) builder.Add("targets", "all");
-        else builder.Add("targets", MappingBuilder.Words(device.Targets.Select(_cluster.NameOf)));
+        else builder.Add("targets", MappingBuilder.CreateSequence(device.Targets.Select(_cluster.NameOf)));
         // A file that spells out the default 'cuts: power' overrules the agent's meta-data, so that must be kept.
         var hasDefaultScope = device.ConfiguredScope == FencingScopes.Of(device.Agent)
             && device.ScopeSource != ScopeOrigin.ExplicitPower;
         builder
             .AddUnless(hasDefaultScope, "cuts", device.Cuts.ToString().ToLowerInvariant())
             .AddUnless(!device.Reboots, "action", "reboot")
-            .Add("resources", device.Resources.Count == 0 ? null : MappingBuilder.Words(device.Resources))
+            .Add("resources", device.Resources.Count == 0 ? null : MappingBuilder.CreateSequence(device.Resources))
             .AddUnlessEmpty("params", ParameterText.Write(device.Parameters));
         return DeviceModelsWriter.AddModel(builder, devices[device.Index])
             .AddTime("timeout", device.Timeout, _cluster.Properties.FencingTimeout)
@@ -203,8 +205,8 @@ internal sealed class ClusterWriter(
     }
 
     private static YamlNode WriteLevel(FencingLevel level) => level.Devices.Count == 1
-        ? MappingBuilder.Word(level.Id)
-        : MappingBuilder.Words(level.Devices.Select(device => device.Id));
+        ? MappingBuilder.CreateScalar(level.Id)
+        : MappingBuilder.CreateSequence(level.Devices.Select(device => device.Id));
 
     private YamlMapping WriteGroup(ResourceGroup group)
     {

@@ -33,7 +33,7 @@ internal static class QuorumWriter
     }
 
     public static YamlNode ScalarOrList(IReadOnlyList<string> words) =>
-        words is [var single] ? MappingBuilder.Word(single) : MappingBuilder.Words(words);
+        words is [var single] ? MappingBuilder.CreateScalar(single) : MappingBuilder.CreateSequence(words);
 
     /// <summary>Adds the keys that an arbiter and a quorum disk have in common, and returns the mapping.</summary>
     private static YamlMapping CompleteWitness(WitnessOptions witness, MappingBuilder builder) => builder

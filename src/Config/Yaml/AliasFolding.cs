@@ -87,7 +87,8 @@ internal sealed class AliasFolding
     private YamlNode ResolveMergeSources(YamlNode source) => source switch
     {
         { Alias: { } name } =>
-            _anchors.GetValueOrDefault(name, MappingBuilder.Word("")) with { Place = source.Place, Alias = name },
+            _anchors.GetValueOrDefault(name, MappingBuilder.CreateScalar("")) with { Place = source.Place,
+                Alias = name },
         YamlSequence list => list with { Items = [.. list.Items.Select(ResolveMergeSources)] },
         _ => source,
     };

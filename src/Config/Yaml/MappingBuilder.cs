@@ -12,20 +12,21 @@ internal sealed class MappingBuilder
     public YamlMapping Mapping => new(Place: default, [.. _entries]);
 
     /// <summary>Creates a scalar that is quoted only if YAML would otherwise misread it.</summary>
-    public static YamlScalar Word(string text) => new(Place: default, text, IsPlain: true);
+    public static YamlScalar CreateScalar(string text) => new(Place: default, text, IsPlain: true);
 
     /// <summary>
     /// Creates a scalar that is always quoted, for an expression in another language, such as a condition.
     /// </summary>
-    public static YamlScalar Quote(string text) => new(Place: default, text, IsPlain: false);
+    public static YamlScalar CreateQuotedScalar(string text) => new(Place: default, text, IsPlain: false);
 
-    public static YamlSequence Words(IEnumerable<string> words) => new(Place: default, [.. words.Select(Word)]);
+    public static YamlSequence CreateSequence(IEnumerable<string> words) =>
+        new(Place: default, [.. words.Select(CreateScalar)]);
 
-    public MappingBuilder Add(string key, string text) => Add(key, Word(text));
+    public MappingBuilder Add(string key, string text) => Add(key, CreateScalar(text));
 
     public MappingBuilder Add(string key, YamlNode? value)
     {
-        if (value is not null) _entries.Add(new YamlEntry(Word(key), value));
+        if (value is not null) _entries.Add(new YamlEntry(CreateScalar(key), value));
         return this;
     }
 

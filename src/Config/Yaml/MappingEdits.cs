@@ -11,7 +11,7 @@ internal static class MappingEdits
     {
         if (value is null) return mapping with { Entries = [.. mapping.Entries.Where(each => each.Key.Value != key)] };
         if (mapping.Find(key) is not null) return mapping.With(key, value);
-        return mapping with { Entries = [.. mapping.Entries, new YamlEntry(MappingBuilder.Word(key), value)] };
+        return mapping with { Entries = [.. mapping.Entries, new YamlEntry(MappingBuilder.CreateScalar(key), value)] };
     }
 
     /// <summary>
@@ -21,7 +21,7 @@ internal static class MappingEdits
     public static YamlMapping Put(this YamlMapping mapping, string sectionKey, string key, string value)
     {
         var section = mapping.Find(sectionKey) as YamlMapping ?? new YamlMapping(Place: default, Entries: []);
-        section = section.Put(key, value == "" ? null : MappingBuilder.Word(value));
+        section = section.Put(key, value == "" ? null : MappingBuilder.CreateScalar(value));
         return mapping.Put(sectionKey, section.Entries.Count == 0 ? null : section);
     }
 

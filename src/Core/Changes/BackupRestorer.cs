@@ -14,9 +14,9 @@ namespace Ocf.Changes;
 /// The cluster's identity (the <c>Cluster</c> field of the snapshot and of log entries) is dropped, because the
 /// original cluster may still be running, for example during a drill.
 /// </remarks>
-/// <param name="date">The current time, in seconds since 1970.</param>
-/// <param name="afterEpoch">An epoch that the cluster is known to have reached since the backup; else zero.</param>
-internal sealed class BackupRestorer(IReadOnlyList<BackupPart> backup, long date, ulong afterEpoch = 0)
+/// <param name="nowSeconds">The current time, in seconds since 1970.</param>
+/// <param name="knownEpoch">An epoch that the cluster is known to have reached since the backup; else zero.</param>
+internal sealed class BackupRestorer(IReadOnlyList<BackupPart> backup, long nowSeconds, ulong knownEpoch = 0)
 {
     private const long SecondsPerDay = 24 * 60 * 60;
 
@@ -32,14 +32,14 @@ internal sealed class BackupRestorer(IReadOnlyList<BackupPart> backup, long date
     /// The epoch above which the restored cluster's views begin. It skips the most views that a cluster could have
     /// formed since the backup. So if one backup is restored twice, the second restore has the higher fencing tokens.
     /// </summary>
-    public ulong Epoch => GenerationEpoch + EpochGaps.MaxViewsWithin(date - _head.Date);
+    public ulong Epoch => GenerationEpoch + EpochGaps.MaxViewsWithin(nowSeconds - _head.Date);
 
     /// <summary>Why the backup cannot be restored; null if it can.</summary>
     public string? RefusalReason
     {
         get
         {
-            if (date < _head.Date - SecondsPerDay)
+            if (nowSeconds < _head.Date - SecondsPerDay)
                 return "the clock of this machine is before the date of the backup; set the clock";
             if (Epoch > EpochGaps.MaxEpoch)
                 return $"epoch {Epoch} is above the limit of {EpochGaps.MaxEpoch}; check the clock";
@@ -51,7 +51,7 @@ internal sealed class BackupRestorer(IReadOnlyList<BackupPart> backup, long date
     /// The epoch that gives the new generation its number: the newest known epoch, plus a fixed gap for the views since
     /// the backup.
     /// </summary>
-    private ulong GenerationEpoch => Math.Max(_head.Epoch, afterEpoch) + EpochGaps.Restore;
+    private ulong GenerationEpoch => Math.Max(_head.Epoch, knownEpoch) + EpochGaps.Restore;
 
     private IEnumerable<LogEntry> Entries => backup.SelectMany(part => part.Entries);
 

@@ -20,7 +20,7 @@ namespace Ocf.Changes;
 /// operator repeats the command.
 /// </para>
 /// </remarks>
-internal sealed class QuorumRecovery(ChangeContext context, RevisionFollower follower)
+internal sealed class QuorumRecovery(ChangeContext context, RevisionFollower revisionFollower)
 {
     // The generation that this node has written; null until a recovery begins.
     private ClusterGeneration? _nextGeneration;
@@ -79,7 +79,8 @@ internal sealed class QuorumRecovery(ChangeContext context, RevisionFollower fol
         if (_request is not { } request) return;
 
         // Wait until this node has finished applying any other configuration change.
-        if (follower is not { IsIdleOrAwaitingRemoval: true, RunningFile.Cluster: var running }) return;
+        if (revisionFollower is not { IsIdleOrAwaitingRemoval: true, RunningFile.Cluster: var runningConfiguration })
+            return;
         var isDryRun = request.Lost.IsEmpty;
         var isAwaitingParsedFile = !isDryRun && _parsedFile is null;
         if (isAwaitingParsedFile) return;
@@ -92,7 +93,7 @@ internal sealed class QuorumRecovery(ChangeContext context, RevisionFollower fol
             if (request.Lost != plan.Lost)
                 plan = new RecoveryPlan($"the absent members are {FormatNames(plan.Lost)}; name exactly these");
             else if (_parsedFile.File is { } file
-                && SettingList.AreSame(file.Cluster, WithoutVotes(running, plan.Voteless)))
+                && SettingList.AreSame(file.Cluster, WithoutVotes(runningConfiguration, plan.Voteless)))
                 BeginRecovery(request, plan, file, effects);
             else plan = new RecoveryPlan("the configuration or the members have changed meanwhile; try again");
         }
@@ -151,7 +152,7 @@ internal sealed class QuorumRecovery(ChangeContext context, RevisionFollower fol
         // In a two-node cluster the survivor is a quorum by itself, so no node loses its vote.
         var voteless = PairRules.RecoveryKeepsVotes(cluster) ? NodeSet.Empty : cluster.MemberNodes - survivors;
         // The revision number skips ahead like the epoch, past revisions that the lost nodes may have committed.
-        var revision = follower.NewestRevision + EpochGaps.Recovery / EpochGaps.EpochsPerFileRevision;
+        var revision = revisionFollower.NewestRevision + EpochGaps.Recovery / EpochGaps.EpochsPerFileRevision;
         return new RecoveryPlan(
             Refusal: "",
             survivors,

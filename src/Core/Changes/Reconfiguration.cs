@@ -47,7 +47,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
     private readonly Tombstones _tombstones;
     private readonly ResourceStartHold _startHold;
 
-    private readonly StrangerAdmission _unknownPeers;
+    private readonly StrangerAdmission _strangerAdmission;
     private readonly ChangeQueue _changeQueue;
     private readonly ProcedureDriver _procedureDriver;
     private readonly ProcedureRequestHandler _procedureRequests;
@@ -80,7 +80,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
         _localStage = new LocalStageTracker(context, _follower, _stages);
         _tombstones = new Tombstones(context, _follower, _stages);
         _startHold = new ResourceStartHold(context, _follower, _stages);
-        _unknownPeers = new StrangerAdmission(context, _stages, _removalGuard);
+        _strangerAdmission = new StrangerAdmission(context, _stages, _removalGuard);
         _changeQueue = new ChangeQueue(context, _follower, _stages);
         _procedureDriver =
             new ProcedureDriver(new ProcedureDependencies(context, _follower, _changeQueue, _keyRelay, _tombstones));
@@ -181,12 +181,13 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
         _localStage.Step(input, effects);
         _tombstones.Step(input, effects);
         _startHold.Step(input, effects);
-        _unknownPeers.Step(input, effects);
+        _strangerAdmission.Step(input, effects);
         // A case that returns skips the Advance calls at the end, because its event cannot let any waiting work
         // proceed.
         switch (input.Event)
         {
-            case OutsiderHeard { Message: RemovalProof } heard when _unknownPeers.TrustedNodes.Contains(heard.Node):
+            case OutsiderHeard { Message: RemovalProof } heard
+                when _strangerAdmission.TrustedNodes.Contains(heard.Node):
                 _removalGuard.Step(new Input(input.Now, heard.Node, heard.Message), effects);
                 break;
             case ComponentCommandDone or ClusterEntriesChanged or OutsiderHeard when !HasPendingWork:
@@ -233,7 +234,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
                 break;
             case GetConfiguration read:
                 _pendingReads.Add(
-                    (_pendingReads.Count < MaxQueuedRequests ? TrySetTimer(read.Timeout, effects) : null, read));
+                    (_pendingReads.Count < MaxQueuedRequests ? StartTimeoutTimer(read.Timeout, effects) : null, read));
                 break;
             case PreviewChange preview:
                 OnPreview(preview, effects);
@@ -262,7 +263,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
     private bool AdvanceWhileIdleAndCheckNeedsFile(Instant now, Effects effects)
     {
         AdvanceWhileIdle(now, effects);
-        return _follower.RunningFile is null && _tombstones.NeedsFile;
+        return _follower.RunningFile is null && _tombstones.NeedsClusterFile;
     }
 
     private void OnConnectivityChanged(ConnectivityChanged changed)
@@ -287,7 +288,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
     {
         _removalGuard.OnViewEnding(now);
         _context.Apply(decided);
-        _unknownPeers.OnQuorumDecided(effects);
+        _strangerAdmission.OnQuorumDecided(effects);
     }
 
     private void OnChangeTimer(Instant now, ChangeTimer timer, Effects effects)
@@ -306,7 +307,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
     private void Advance(Instant now, Effects effects)
     {
         var needsFile =
-            HasPendingWork || _pendingReads.Count > 0 || _recovery.HasPendingRequest || _tombstones.NeedsFile;
+            HasPendingWork || _pendingReads.Count > 0 || _recovery.HasPendingRequest || _tombstones.NeedsClusterFile;
         _follower.Advance(needsFile, effects);
         _removalGuard.ReportLostNodes(now, _follower.IsAwaitingRemoval, effects);
         _changeQueue.Advance(effects);
@@ -329,7 +330,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
     }
 
     /// <summary>Starts a timer and returns its id. Returns null if the timeout is out of range.</summary>
-    private long? TrySetTimer(TimeSpan timeout, Effects effects)
+    private long? StartTimeoutTimer(TimeSpan timeout, Effects effects)
     {
         if (timeout <= TimeSpan.Zero || timeout > ChangeState.MaxPatience) return null;
         var timer = new ChangeTimer(_context.NextId());
@@ -380,12 +381,12 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
         foreach (var read in _pendingReads.ToArray())
         {
             var requestedRevision = read.Request.AtLeast;
-            var (runningNumber, text) = _follower.RunningRevision;
+            var (runningNumber, revisionText) = _follower.RunningRevision;
             var isBehind = requestedRevision > runningNumber;
 
             // If this incarnation could not start with the newest revision, RunningRevision has that revision's number
             // but an empty text, and the node runs the previous file.
-            var runsPreviousFile = requestedRevision > 0 && text == "";
+            var runsPreviousFile = requestedRevision > 0 && revisionText == "";
             var hasFailed = isBehind ? _follower.HasFailedToApply(requestedRevision) : runsPreviousFile;
             var isOutcomeKnown = _follower.IsIdleOrAwaitingRemoval && (!isBehind || hasFailed);
             var mayWait = read.Timer is not null;

@@ -267,20 +267,20 @@ public sealed record ClusterConfiguration(
         var resourceIndex = groups.Sum(group => group.Members.Count);
         for (var i = groups.Count - 1; i >= 0; i--)
         {
-            indexes[groups[i].Id] = GetOrNone(groups[i].Id) with { Group = i, ContainingGroup = i };
+            indexes[groups[i].Id] = GetEntry(groups[i].Id) with { Group = i, ContainingGroup = i };
             // Each instance of a globally unique clone or bundle is a group of its own. List it under its owner's id.
             if (groups[i].Instance?.Owner.Id is { } clone)
-                indexes[clone] = GetOrNone(clone) with { Instances = [groups[i], .. GetOrNone(clone).Instances] };
+                indexes[clone] = GetEntry(clone) with { Instances = [groups[i], .. GetEntry(clone).Instances] };
             foreach (var member in groups[i].Members.Reverse())
             {
                 resourceIndex--;
-                indexes[member.Id] = GetOrNone(member.Id) with { Resource = resourceIndex, ContainingGroup = i };
+                indexes[member.Id] = GetEntry(member.Id) with { Resource = resourceIndex, ContainingGroup = i };
             }
         }
 
         return indexes;
 
-        Place GetOrNone(string id) => indexes.GetValueOrDefault(id, Place.None);
+        Place GetEntry(string id) => indexes.GetValueOrDefault(id, Place.None);
     }
 
     private Place LookUpId(string id) => IndexesById.GetValueOrDefault(id, Place.None);

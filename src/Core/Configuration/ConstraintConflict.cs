@@ -24,7 +24,7 @@ internal sealed record ConstraintConflict(string Constraint, bool IsCertain, Fun
                 groupsById[id] = group;
         return
         [
-            .. new OrderConflictFinder(cluster, groupsById).Find()
+            .. new OrderConflictFinder(cluster, groupsById).FindConflicts()
                 .Concat(new ColocationConflictFinder(cluster, groupsById).Find()).OrderBy(each => !each.IsCertain),
         ];
     }

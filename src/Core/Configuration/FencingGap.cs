@@ -15,7 +15,7 @@ internal sealed record FencingGap(Resource Resource, FencingLevel Level)
         // Only storage fencing can leave a gap, because it cuts a node off from shared storage but leaves it running.
         // A level's "switches" are its devices that really fence, as opposed to those that only test a condition.
         var storageLevels = cluster.AllNodes.Select(cluster.LevelsOf).SelectMany(levels => levels)
-            .Where(level => level.Switches.Any(device => device.Cuts == FencingScope.Storage))
+            .Where(level => level.FencingSwitches.Any(device => device.Cuts == FencingScope.Storage))
             .DistinctBy(level => level.Id).ToList();
         if (storageLevels.Count == 0) return [];
         // Only an IP address or a resource with data of its own survives the loss of shared storage. Such a resource is
@@ -39,6 +39,6 @@ internal sealed record FencingGap(Resource Resource, FencingLevel Level)
 
     /// <summary>Whether the cluster recovers the resource after this level, although no device stops it.</summary>
     private static bool IsCoveredButNotStopped(FencingLevel level, Resource resource) =>
-        level.Switches.Any(device => device.Covers(resource))
-            && !level.Switches.Any(device => device.StopsResource(resource));
+        level.FencingSwitches.Any(device => device.Covers(resource))
+            && !level.FencingSwitches.Any(device => device.StopsResource(resource));
 }

@@ -9,7 +9,8 @@ namespace Ocf.Configuration;
 /// </summary>
 /// <remarks>
 /// A device is either a switch, which cuts the node's power, network or storage, or a heuristic, which only checks
-/// whether fencing should go ahead. An attempt has three steps: the heuristics, the fencing action, and its confirmation.
+/// whether fencing should go ahead. An attempt has three steps: the heuristics, the fencing action, and its
+/// confirmation.
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FencingLevel(NodeId Target, IReadOnlyList<FencingDevice> Devices)
@@ -25,10 +26,10 @@ public sealed record FencingLevel(NodeId Target, IReadOnlyList<FencingDevice> De
     /// narrowest (storage), so the widest is the minimum.
     /// </summary>
     public FencingScope Cuts { get; } =
-        Devices is [var only] ? only.Cuts : SelectSwitches(Devices).Min(each => each.Cuts);
+        Devices is [var only] ? only.Cuts : SelectNonHeuristics(Devices).Min(each => each.Cuts);
 
     /// <summary>The devices that actually fence: all but the <see cref="Heuristics"/>.</summary>
-    internal IReadOnlyList<FencingDevice> Switches => SelectSwitches(Devices);
+    internal IReadOnlyList<FencingDevice> FencingSwitches => SelectNonHeuristics(Devices);
 
     /// <summary>
     /// The level's heuristics: checks that must all succeed before a switch is used. Empty if the level has nothing but
@@ -37,7 +38,9 @@ public sealed record FencingLevel(NodeId Target, IReadOnlyList<FencingDevice> De
     internal IEnumerable<FencingDevice> Heuristics =>
         Devices.Where(device => device.IsHeuristic && IsSharedBy(device));
 
-    /// <summary>How long one step of an attempt may take. The devices work in parallel, so the slowest counts.</summary>
+    /// <summary>
+    /// How long one step of an attempt may take. The devices work in parallel, so the slowest counts.
+    /// </summary>
     public TimeSpan Timeout => Devices.Max(device => device.Timeout);
 
     /// <summary>How long the heuristics, the fencing action and its confirmation may take together.</summary>
@@ -84,7 +87,7 @@ public sealed record FencingLevel(NodeId Target, IReadOnlyList<FencingDevice> De
     /// Returns the devices that are not heuristics. If a level has only heuristics, they are treated as switches, and
     /// refuse to fence.
     /// </summary>
-    private static IReadOnlyList<FencingDevice> SelectSwitches(IReadOnlyList<FencingDevice> devices) =>
+    private static IReadOnlyList<FencingDevice> SelectNonHeuristics(IReadOnlyList<FencingDevice> devices) =>
         devices.Any(each => each.IsHeuristic) && devices.Any(each => !each.IsHeuristic)
             ? [.. devices.Where(each => !each.IsHeuristic)]
             : devices;

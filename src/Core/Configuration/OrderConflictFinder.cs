@@ -12,14 +12,14 @@ namespace Ocf.Configuration;
 internal sealed class OrderConflictFinder(
     ClusterConfiguration cluster, SortedDictionary<string, ResourceGroup> groupsById)
 {
-    public IEnumerable<ConstraintConflict> Find()
+    public IEnumerable<ConstraintConflict> FindConflicts()
     {
         if (cluster.Orders.Count == 0) yield break;
-        var graphWithAllEdges = BuildGraph(isCertain: false);
+        var graphWithAllEdges = BuildGraph(onlyCertainEdges: false);
         var certainGraph = default(ConstraintGraph);
         foreach (var order in cluster.Orders)
         {
-            if (Find(order, graphWithAllEdges, isCertain: false) is not { } conflict) continue;
+            if (FindConflicts(order, graphWithAllEdges, isCertain: false) is not { } conflict) continue;
             if (order.Kind != OrderKind.Mandatory)
             {
                 yield return conflict;
@@ -27,8 +27,8 @@ internal sealed class OrderConflictFinder(
             }
 
             // A mandatory order may also lie on a certain cycle, which is then reported instead.
-            certainGraph ??= BuildGraph(isCertain: true);
-            yield return Find(order, certainGraph, isCertain: true) ?? conflict;
+            certainGraph ??= BuildGraph(onlyCertainEdges: true);
+            yield return FindConflicts(order, certainGraph, isCertain: true) ?? conflict;
         }
     }
 
@@ -58,7 +58,7 @@ internal sealed class OrderConflictFinder(
     }
 
     /// <summary>Returns the conflict if an edge of the order lies on a cycle of the graph; else null.</summary>
-    private ConstraintConflict? Find(OrderConstraint order, ConstraintGraph graph, bool isCertain)
+    private ConstraintConflict? FindConflicts(OrderConstraint order, ConstraintGraph graph, bool isCertain)
     {
         if (BuildEdges(order).FirstOrDefault(each => graph.AreStronglyConnected(each.From, each.To)) is not { } edge)
             return null;
@@ -71,13 +71,13 @@ internal sealed class OrderConflictFinder(
     }
 
     /// <summary>
-    /// Builds the graph of actions. If <paramref name="isCertain"/> is true, it has only the edges that always apply,
-    /// and so lacks optional orders and the stop before a restart.
+    /// Builds the graph of actions. If <paramref name="onlyCertainEdges"/> is true, it has only the edges that always
+    /// apply, and so lacks optional orders and the stop before a restart.
     /// </summary>
-    private ConstraintGraph BuildGraph(bool isCertain)
+    private ConstraintGraph BuildGraph(bool onlyCertainEdges)
     {
-        var groupEdges = cluster.Groups.SelectMany(group => BuildEdges(group, isCertain));
-        var orders = cluster.Orders.Where(order => !isCertain || order.Kind == OrderKind.Mandatory);
+        var groupEdges = cluster.Groups.SelectMany(group => BuildEdges(group, onlyCertainEdges));
+        var orders = cluster.Orders.Where(order => !onlyCertainEdges || order.Kind == OrderKind.Mandatory);
         return new(groupEdges.Concat(orders.SelectMany(BuildEdges)));
     }
 

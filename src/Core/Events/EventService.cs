@@ -59,7 +59,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     private long _retentionTimerDate = NoTimer;
 
     // The current view; null without quorum.
-    private View? _view;
+    private View? _quorateView;
     private bool _isLeaving;
 
     /// <summary>The procedure of the replicated state that stores the topics.</summary>
@@ -88,7 +88,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
 
     private TopicReaders Readers => _readers ??= new TopicReaders(node);
 
-    private bool IsCoordinator => _view?.Coordinator == node.Self;
+    private bool IsCoordinator => _quorateView?.Coordinator == node.Self;
 
     public void Step(in Input input, Effects effects)
     {
@@ -103,7 +103,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
                 OnEntriesChanged(changed, effects);
                 break;
             case ComponentCommandDone { Purpose: CoordinatorAnnouncer announcer } done:
-                announcer.OnCommandDone(done.Result.Outcome, _view);
+                announcer.OnCommandDone(done.Result.Outcome, _quorateView);
                 break;
             case ComponentCommandDone { Purpose: AnnouncementQueue queue }:
                 queue.OnCommandDone(effects);
@@ -143,7 +143,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
 
         if (_isLeaving) _readers?.AnswerAllOnLeave(effects);
         Invariant.That(!_isLeaving || Programs == 0);
-        _coordinatorAnnouncer?.Advance(_view, _currentDate, effects);
+        _coordinatorAnnouncer?.Advance(_quorateView, _currentDate, effects);
         if (_readers is not null && IsCoordinator) ScheduleRetentionTimer(effects);
     }
 
@@ -194,11 +194,11 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         read.Places.DistinctBy(place => place.Topic).Count() < read.Places.Count();
 
     /// <summary>
-    /// Creates the command that applies a call to the topic with that key. <paramref name="once"/> is an idempotency
-    /// key, so that a repeated command takes effect only once.
+    /// Creates the command that applies a call to the topic with that key. <paramref name="idempotencyKey"/> is an
+    /// idempotency key, so that a repeated command takes effect only once.
     /// </summary>
-    private static StateCommand CreateCallCommand(string key, TopicCall call, string once = "") =>
-        new(Conditions: [], [new StateAction(StateActionKind.Call, key, Data: call.Pack())], once);
+    private static StateCommand CreateCallCommand(string key, TopicCall call, string idempotencyKey = "") =>
+        new(Conditions: [], [new StateAction(StateActionKind.Call, key, Data: call.Pack())], idempotencyKey);
 
     private void OnPeerJudged(PeerJudged judged)
     {
@@ -275,7 +275,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     private void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {
         Invariant.That(decided.View.Contains(node.Self));
-        _view = decided.Quorate ? decided.View : null;
+        _quorateView = decided.Quorate ? decided.View : null;
         _coordinatorAnnouncer?.Invalidate();
         var quorumRegained = _nodeAnnouncements.TrackQuorum(decided, _currentDate);
         if (quorumRegained is not null && IsOpen(Topics.Quorum))

@@ -47,14 +47,14 @@ internal sealed class TopicCopy(ComponentContext context)
     }
 
     /// <summary>
-    /// Returns the events after the client's position (<paramref name="place"/>) that pass its filters, and how many
-    /// events were dropped before them. The answer ends at the next gap in the numbers, and may be empty.
+    /// Returns the events after the client's position (<paramref name="readPosition"/>) that pass its filters, and how
+    /// many events were dropped before them. The answer ends at the next gap in the numbers, and may be empty.
     /// </summary>
-    public EventsTold ReadNext(ReadEvents request, TopicPlace place)
+    public EventsTold ReadNext(ReadEvents request, TopicPlace readPosition)
     {
         var events = new List<EventTold>();
-        var lost = 0UL;
-        var position = place.After;
+        var droppedCount = 0UL;
+        var position = readPosition.After;
         var size = 0;
         using var storedEvents = EnumerateAfter(position).GetEnumerator();
         while (position < LastNumber && size < MaxAnswerSize)
@@ -68,28 +68,28 @@ internal sealed class TopicCopy(ComponentContext context)
             var gap = lastNumberOfGap - position;
             // An answer can report a gap only before its first event, so a later gap is left for the next answer.
             if (gap > 0 && events.Count > 0) break;
-            lost += gap;
+            droppedCount += gap;
             position = number;
             if (!hasEvent) continue;
             var header = HeaderOf(storedEvents.Current);
-            if (!PassesFilters(header, request, place)) continue;
+            if (!PassesFilters(header, request, readPosition)) continue;
             var answerEvent = ToClientEvent(storedEvents.Current, header);
             events.Add(answerEvent);
             size += EventOverhead + answerEvent.Text.Length + (answerEvent.Bytes?.Bytes.Length ?? 0);
         }
 
-        Invariant.That(lost + (ulong)events.Count <= position - place.After);
-        return new EventsTold(lost, events, position);
+        Invariant.That(droppedCount + (ulong)events.Count <= position - readPosition.After);
+        return new EventsTold(droppedCount, events, position);
     }
 
     /// <summary>Whether an event has the priority, the generation and a subject that the reader asks for.</summary>
-    private bool PassesFilters(EventHeader header, ReadEvents request, TopicPlace place)
+    private bool PassesFilters(EventHeader header, ReadEvents request, TopicPlace readPosition)
     {
         // A greater number is a lower priority. A request without a priority accepts all of them.
         if (request.Priority is { } lowestPriority && header.Priority > lowestPriority) return false;
 
         // Unlinking a topic gives its name to a new generation. A reader that names none reads the current one.
-        var requestedGeneration = place.Generation ?? Head.Generation;
+        var requestedGeneration = readPosition.Generation ?? Head.Generation;
         if (header.Generation != requestedGeneration) return false;
         return request.Subjects.Count == 0 || request.Subjects.Any(filter => MatchesSubject(filter, header.Subject));
     }
@@ -134,11 +134,12 @@ internal sealed class TopicCopy(ComponentContext context)
             ? (record.Text, record.Revision)
             : (stored.Entry?.Value ?? "", stored.Entry?.Created ?? 0);
         // A binary event stores its bytes as Base64 in the text.
-        var (subject, publisher, priority, at, _, node, generation, _, isBinary, reference, _) = header;
+        var (subject, publisher, priority, publishedAt, _, node, generation, _, isBinary, reference, _) = header;
         Invariant.That(generation is not null);
         var nodeName = node is { } origin && context.Knows(origin) ? context.Configuration.NameOf(origin) : "";
         return new EventTold(
-            stored.Number, isBinary ? "" : text, subject, priority, publisher, nodeName, at, revision, reference,
+            stored.Number, isBinary ? "" : text, subject, priority, publisher, nodeName, publishedAt, revision,
+            reference,
             isBinary ? new Payload(Convert.FromBase64String(text)) : null);
     }
 

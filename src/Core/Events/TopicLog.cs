@@ -84,8 +84,8 @@ internal sealed class TopicLog
         // already, evict only as many bytes as the text needs. The topic then stops growing, but keeps most events.
         var freeBytesToPreserve = Math.Min(StateLimits.Total / 2, _state.FreeBytes);
         var textBytes = requiredBytes - CallOverheadBytes;
-        var requiredRoom = freeBytesToPreserve + textBytes;
-        Evict(header, requiredBytes, requiredRoom, isChangeRecord);
+        var requiredFreeBytes = freeBytesToPreserve + textBytes;
+        Evict(header, requiredBytes, requiredFreeBytes, isChangeRecord);
 
         _countByPriority[header.Priority]++;
         // The caller's incarnation (Life) is zero if the command does not come from a node.
@@ -172,16 +172,17 @@ internal sealed class TopicLog
 
     /// <summary>
     /// Drops events, lowest priority and oldest first, to make room for a new event with the given header and size. It
-    /// stops once the topic is below its maximum length and the state has <paramref name="requiredRoom"/> free bytes.
+    /// stops once the topic is below its maximum length and the state has <paramref name="requiredFreeBytes"/> free
+    /// bytes.
     /// </summary>
-    private void Evict(EventHeader header, int bytes, int requiredRoom, bool isChangeRecord)
+    private void Evict(EventHeader header, int newEventBytes, int requiredFreeBytes, bool isChangeRecord)
     {
         for (var count = _countByPriority.Sum(); count > 0; count = _countByPriority.Sum())
         {
             var isTopicFull = count >= Topics.MaxEvents;
-            if (!isTopicFull && _state.FreeBytes >= requiredRoom) break;
+            if (!isTopicFull && _state.FreeBytes >= requiredFreeBytes) break;
             // A reserve that can hold the new event makes the state's free room irrelevant.
-            if (!isTopicFull && _state.GetFreeReserveBytes(_topicKey) >= bytes) break;
+            if (!isTopicFull && _state.GetFreeReserveBytes(_topicKey) >= newEventBytes) break;
             // Do not evict below the minimum number of lasting events (LastingEvent.Kept), however full the state is.
             if (header.IsLasting && count < LastingEvent.Kept) break;
             var lowestPriority = Array.FindLastIndex(_countByPriority, stored => stored > 0);

@@ -246,13 +246,14 @@ public sealed class NodeHost
             return;
         }
 
-        if (command is Reconfigured changed) _stack.Context.Configuration = changed.Next;
+        if (command is Reconfigured reconfigured) _stack.Context.Configuration = reconfigured.Next;
 
         // The boot record must be updated if a reconfiguration changes the cluster's nodes.
-        if (!IsHalted && StoreOwnership.UpdateBootRecord(_bootRecord, (command as Reconfigured)?.Next) is { } boot)
+        if (!IsHalted
+            && StoreOwnership.UpdateBootRecord(_bootRecord, (command as Reconfigured)?.Next) is { } updatedBootRecord)
         {
-            _bootRecord = boot;
-            Write(boot);
+            _bootRecord = updatedBootRecord;
+            Write(updatedBootRecord);
         }
         var subscribers = _routes.HearersOf(command.GetType());
         Invariant.That(subscribers.Length > 0);

@@ -49,7 +49,7 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     /// The number of queued answers below which a group membership of a read-only user counts as quiet. Such a user's
     /// memberships may queue <see cref="MaxWaiting"/> answers in all, but a quiet one may raise that total to double.
     /// </summary>
-    private const int ReadOnlyReserve = MaxWaiting / OwnRooms;
+    private const int QuietMembershipLimit = MaxWaiting / OwnRooms;
 
     /// <summary>The most lost calls that may wait to be reported before the client is disconnected.</summary>
     private const int MaxUnreportedLosses = 100_000;
@@ -231,8 +231,8 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
         if (access >= ClientAccess.Use) return queuedForAllMemberships >= OwnRooms * MaxWaiting;
 
         // A read-only user has a much lower combined limit, which is doubled for a membership with few queued answers.
-        var isWithinReserve = quota.QueuedCount < ReadOnlyReserve;
-        var readOnlyLimit = isWithinReserve ? 2 * MaxWaiting : MaxWaiting;
+        var isQuietMembership = quota.QueuedCount < QuietMembershipLimit;
+        var readOnlyLimit = isQuietMembership ? 2 * MaxWaiting : MaxWaiting;
         return queuedForAllMemberships >= readOnlyLimit;
     }
 

@@ -49,7 +49,7 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
     private readonly OwnLockTable _locks = new();
     private readonly PendingLockRequests _pendingRequests;
     private readonly LockClients _clients;
-    private readonly PendingReleases _heldReleaseReplies;
+    private readonly PendingReleases _pendingReleases;
     private readonly LockPurges _purges;
     private readonly LocalLockLister _localLister;
     private readonly LockListQueries _listQueries = new();
@@ -75,9 +75,9 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
         _openMasters = new OpenMasterTracker();
         _pendingRequests = new PendingLockRequests(
             _locks, _outbox, _openMasters, _delegatedNames, _lease, configuration.Timing.Token);
-        _heldReleaseReplies = new PendingReleases(_outbox);
-        _clients = new LockClients(_locks, _pendingRequests, _heldReleaseReplies, _context);
-        _purges = new LockPurges(_locks, _pendingRequests, _heldReleaseReplies, _context);
+        _pendingReleases = new PendingReleases(_outbox);
+        _clients = new LockClients(_locks, _pendingRequests, _pendingReleases, _context);
+        _purges = new LockPurges(_locks, _pendingRequests, _pendingReleases, _context);
         _localLister = new LocalLockLister(self, _locks, _delegatedNames, _context);
     }
 
@@ -140,15 +140,15 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
     {
         get
         {
-            var awaited = NodeSet.Empty;
-            if (_viewState is not { View: var view }) return awaited;
+            var absentHolders = NodeSet.Empty;
+            if (_viewState is not { View: var view }) return absentHolders;
             foreach (var node in _context.Configuration.MemberNodes - view.Nodes)
             {
                 var wasEverInView = view.LastLifeOf(node) > 0;
-                if (wasEverInView && !_lease.HasOwnershipEnded(node)) awaited += node;
+                if (wasEverInView && !_lease.HasOwnershipEnded(node)) absentHolders += node;
             }
 
-            return awaited;
+            return absentHolders;
         }
     }
 
@@ -210,7 +210,7 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
         // This node opens as a master once it has every member's locks, and no other node can hold any.
         if (_viewState is { IsReadyToOpen: true } && _isQuorate && AbsentLockHolders.IsEmpty) _viewState.Open(effects);
         HandleOwnMessages(effects);
-        _heldReleaseReplies.SendConfirmedReplies(effects);
+        _pendingReleases.SendConfirmedReplies(effects);
     }
 
     private void OnReconfigured(Reconfigured changed)
@@ -268,7 +268,7 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
         while (_viewState is { } viewState && _outbox.TryDequeueLocal(out var orders, out var decisions))
         {
             Invariant.That(orders.Length + decisions.Length > 0);
-            foreach (var order in orders) viewState.OnOrder(order, effects);
+            foreach (var order in orders) viewState.OnLocalRequest(order, effects);
             foreach (var decision in decisions) _pendingRequests.ApplyDecision(decision, effects);
         }
     }
@@ -277,7 +277,7 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
     {
         Invariant.That(view.Contains(_self));
         _outbox.Clear();
-        _heldReleaseReplies.OnNewView(effects);
+        _pendingReleases.OnNewView(effects);
         _openMasters.StartView(view.Id, _context.Configuration.Timing.Join);
 
         // A node that leaves, or whose lease has ended, passes no lock values on to the new masters. The other nodes
@@ -328,7 +328,7 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
         }
         switch (message)
         {
-            case LocksWanted when !_lease.IsConfirmed:
+            case LocksWanted when !_lease.IsOwnershipConfirmed:
                 // Report no locks to a new master while it is unknown whether this node's clients still hold them.
                 DeferMessage(from, message);
                 break;
@@ -425,7 +425,7 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
                 && (decision.Outcome != LockOutcome.Granted || viewState.IsConsistent(decision));
             if (!isValid)
             {
-                _outbox.Dispute(from, decided, effects);
+                _outbox.ReportInconsistentMessage(from, decided, effects);
                 return;
             }
 

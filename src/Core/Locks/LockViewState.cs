@@ -83,7 +83,7 @@ internal sealed class LockViewState(
     }
 
     /// <summary>Handles a local client's request for a name that this node decides.</summary>
-    public void OnOrder(LockOrder order, Effects effects) => Master.OnOrder(outbox.Self, order, effects);
+    public void OnLocalRequest(LockOrder order, Effects effects) => Master.OnOrder(outbox.Self, order, effects);
 
     /// <summary>
     /// Handles another master's grant to this node. The grant may also delegate the name, which means that this node
@@ -117,7 +117,7 @@ internal sealed class LockViewState(
         // time, but may ask for a lock (Ask) only once this master is open.
         LocksOrdered ordered => Master.IsValidToken(ordered.Last)
             && (IsOpen || ordered.Orders.All(order => order.Kind != LockOrderKind.Ask)),
-        NameReturned returned => Master.HasDelegated(from, returned) && Master.IsValidToken(returned.Last),
+        NameReturned returned => Master.IsCurrentDelegation(from, returned) && Master.IsValidToken(returned.Last),
         _ => true,
     };
 

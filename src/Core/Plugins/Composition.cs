@@ -47,7 +47,7 @@ public static class Composition
         GroupQuorum.Kind,
         ReplicatedState.With(
             GroupVoting.Procedure, GroupBarriers.Procedure, GroupQueues.Procedure, EventService.Procedure,
-            new DecisionLog.WriteValidator()),
+            new OperatorStateLog.WriteValidator()),
         GroupVoting.Kind,
         GroupBarriers.Kind,
         GroupQueues.Kind,

@@ -30,7 +30,7 @@ public static class LifeSettings
     internal static IReadOnlyList<string> FindRestartSettings(
         ClusterConfiguration current, ClusterConfiguration next, int level)
     {
-        var paths = FindRestartSettingsAtLevelTwo(current, next);
+        var paths = FindRestartSettingsByStrictRules(current, next);
 
         // A running node can apply more changes from the level ChangesInView on. Even then the strict result stands if
         // a plug-in may rely on the restarts, or if the change renumbers nodes or costs the members their majority.
@@ -107,7 +107,7 @@ public static class LifeSettings
     /// <summary>
     /// Returns the differing settings that need a restart under the strict rules, those of protocol level 2.
     /// </summary>
-    private static IReadOnlyList<string> FindRestartSettingsAtLevelTwo(
+    private static IReadOnlyList<string> FindRestartSettingsByStrictRules(
         ClusterConfiguration current, ClusterConfiguration next)
     {
         var paths = new SortedSet<string>(StringComparer.Ordinal);

@@ -143,7 +143,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, IF
 
     /// <summary>The current cluster as input for the scheduler; null without quorum or complete reports.</summary>
     public Scheduling.SchedulerInput? Description =>
-        Overview.CurrentSituation is { } situation ? ClusterDescription.Of(situation) : null;
+        Overview.CurrentSituation is { } situation ? ClusterDescription.Export(situation) : null;
 
     private Coordinator Coordinator => _manager.Coordinator;
 

@@ -52,11 +52,11 @@ internal sealed class NodeFindings(HostFacts host)
     private string LocalNodeName => Cluster.NameOf(Stack.Context.Self);
 
     /// <summary>This node's own findings, which <see cref="StatusDetails"/> also contains as texts.</summary>
-    public IEnumerable<Finding> LocalFindings => WithLocalNode(
+    public IEnumerable<Finding> LocalFindings => AttributeToLocalNode(
     [
         .. Stack.Components.SelectMany(component => ReadFindings(component).Take(StatusSection.MaxWarnings)),
         // Missing lists the agents that this machine cannot run.
-        .. host.Machine.Missing.Select(agent => AgentMissing.Of(agent)), .. Mismatches, .. Concerns,
+        .. host.Machine.Missing.Select(agent => AgentMissing.Of(agent)), .. Mismatches, .. MachineConcerns,
     ]);
 
     /// <summary>Peers with another configuration or release, unresolved host names, and refused packets.</summary>
@@ -69,7 +69,7 @@ internal sealed class NodeFindings(HostFacts host)
     ];
 
     /// <summary>Problems of this machine that should be fixed, but keep nothing from running.</summary>
-    public IEnumerable<Finding> Concerns => host.Machine.Findings
+    public IEnumerable<Finding> MachineConcerns => host.Machine.Findings
         .Concat(host.Machine.Concerns.Select(
             text => LegacyFindingConverter.Other.Of(text) with { Form = FindingForm.Clause }));
 
@@ -82,7 +82,7 @@ internal sealed class NodeFindings(HostFacts host)
     /// Findings about clients' calls that Ocf does not support. Such calls are recorded in node attributes, which every
     /// member knows, so members do not report these findings to each other.
     /// </summary>
-    public IEnumerable<Finding> UnsupportedCalls => WithLocalNode(
+    public IEnumerable<Finding> UnsupportedCalls => AttributeToLocalNode(
         from each in Stack.Components.OfType<IAttributes>().FirstOrDefault()?.All.Changes ?? []
         let name = each.Name
         where name.Scope == AttributeName.Transient
@@ -95,7 +95,7 @@ internal sealed class NodeFindings(HostFacts host)
     /// because it may take long until a new view excludes that member
     /// (scenario <c>fencing-waits-no-longer-than-a-token-for-a-slow-member</c>).
     /// </summary>
-    public IEnumerable<Finding> FindImpairedPeers(NodeSet members) => WithLocalNode(
+    public IEnumerable<Finding> FindImpairedPeers(NodeSet members) => AttributeToLocalNode(
         from watch in Stack.Components.OfType<LivenessWatch>()
         from peer in watch.PeerAssessments
         // Judge the peer as if its link were not one-way. That flag may be wrong, because the peer's last heartbeat may
@@ -147,6 +147,6 @@ internal sealed class NodeFindings(HostFacts host)
         _ => [],
     };
 
-    private IEnumerable<Finding> WithLocalNode(IEnumerable<Finding> findings) =>
+    private IEnumerable<Finding> AttributeToLocalNode(IEnumerable<Finding> findings) =>
         findings.Select(each => each with { Node = LocalNodeName });
 }

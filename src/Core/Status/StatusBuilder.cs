@@ -89,9 +89,9 @@ public sealed class StatusBuilder
         if (_reportedNodes == _members
             && _manager is IPlanningManager { Overview: { CurrentSituation: { } situation } overview })
         {
-            targetCalculator.FindGroupsLackingTicket(situation.Tickets,
+            targetCalculator.RecordMissingTickets(situation.Tickets,
                 [.. Stack.Components.OfType<ITicketStates>().SelectMany(component => component.Tickets)]);
-            schedule = overview.Plan.Scheduled?.Schedule;
+            schedule = overview.Plan.Executor?.Schedule;
         }
 
         Finding[] peerFindings =
@@ -244,7 +244,7 @@ public sealed class StatusBuilder
                 _cluster.NameOf(node), name, Executor: "", Device: "", Attempt: 0, FenceLine.Pending, fencer.Reason));
         // For the group to be explained, find why it does or does not run on each node.
         var explainedGroup = _cluster.FindGroupWith(explainedId);
-        var places = explainedGroup >= 0 ? _manager.WeighPlaces(explainedGroup) : [];
+        var placementVerdicts = explainedGroup >= 0 ? _manager.WeighPlaces(explainedGroup) : [];
         var attributes = Stack.Components.OfType<IAttributes>().FirstOrDefault()?.All.Changes ?? [];
         return ReadBasicDetails() with
         {
@@ -253,11 +253,12 @@ public sealed class StatusBuilder
             Devices = [.. Stack.Of<IFenceDevices>().Health.Select(health => Summarize(health, now))],
             Bans = [.. ListBans(), .. ListPromotionBans(attributes)],
             Moves = [.. ListMoves()],
-            Places = [.. places.Select(each => new PlaceSummary(_cluster.NameOf(each.Node), each.Text, each.Score))],
+            Places = [.. placementVerdicts.Select(
+                each => new PlaceSummary(_cluster.NameOf(each.Node), each.Text, each.Score))],
             Components = [.. Stack.Status.Select(Summarize)],
             Missing = _host.Machine.Missing,
             Mismatches = [.. _findings.Mismatches.Select(each => each.Text)],
-            Concerns = [.. _findings.Concerns.Concat(_findings.UnsupportedCalls).Select(each => each.Text)],
+            Concerns = [.. _findings.MachineConcerns.Concat(_findings.UnsupportedCalls).Select(each => each.Text)],
             Waits = [.. FindWaits().Take(WaitSummary.MaxListed).Select(each => each.Summary)],
             ChangedAt = _host.Machine.LastChange.At, ChangedBy = _host.Machine.LastChange.By,
         };
@@ -267,9 +268,11 @@ public sealed class StatusBuilder
     private IEnumerable<AdvisedWait> FindWaits()
     {
         if (_view is null) return [];
-        var givenUp = (_manager as IPlanningManager)?.DeclaredLostNodes ?? NodeSet.Empty;
-        var recoveryNodes = Stack.Components.OfType<IRecoveryCheck>().FirstOrDefault()?.AcceptingNodes ?? NodeSet.Empty;
-        var waitFinder = new Waits(_cluster, Self, _members, givenUp, _manager.Decisions, recoveryNodes);
+        var declaredLostNodes = (_manager as IPlanningManager)?.DeclaredLostNodes ?? NodeSet.Empty;
+        var nodesAcceptingRecovery =
+            Stack.Components.OfType<IRecoveryCheck>().FirstOrDefault()?.AcceptingNodes ?? NodeSet.Empty;
+        var waitFinder =
+            new Waits(_cluster, Self, _members, declaredLostNodes, _manager.Decisions, nodesAcceptingRecovery);
 
         // With quorum and complete reports, the waits follow from the plan.
         if (_reportedNodes == _members
@@ -317,12 +320,12 @@ public sealed class StatusBuilder
         foreach (var group in _cluster.Groups)
         {
             // WordOn returns the operators' overrides for a group.
-            var banned = _manager.Decisions.WordOn(group.Id).Banned;
+            var bannedNodes = _manager.Decisions.WordOn(group.Id).Banned;
             foreach (var node in _cluster.AllNodes)
             {
                 var id = group.Id;
                 var name = _cluster.NameOf(node);
-                if (banned.Contains(node))
+                if (bannedNodes.Contains(node))
                     yield return new($"cli-ban-{id}-on-{name}", id, name, Score.MinusInfinity, GetExpiry(id, node));
             }
 
@@ -350,14 +353,14 @@ public sealed class StatusBuilder
                     group.Id,
                     _cluster.NameOf(node),
                     Score.Infinity,
-                    GetExpiry(group.Id, banned: null));
+                    GetExpiry(group.Id, bannedNode: null));
     }
 
     /// <summary>
     /// Returns the date at which an operator's ban of the group from that node expires. If the node is null, returns
     /// the date at which the group's move expires. Zero means never.
     /// </summary>
-    private long GetExpiry(string group, NodeId? banned) => _manager.Decisions.Lifetimes
-        .Where(each => each.Group == group && each.Banned == banned)
+    private long GetExpiry(string group, NodeId? bannedNode) => _manager.Decisions.Lifetimes
+        .Where(each => each.Group == group && each.Banned == bannedNode)
         .Select(each => (_manager as IPlanningManager)?.Countdowns.GetEndDate(each) ?? each.Until).FirstOrDefault();
 }

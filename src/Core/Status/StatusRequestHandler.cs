@@ -100,7 +100,7 @@ internal sealed class StatusRequestHandler(ManagerView view, ClusterOverview ove
             var isWithinLimit = remaining <= MaxWaitingRequests;
             var keepsWaiting = !hasAllReports && view.Current is not null && now < waitingRequest.Due && isWithinLimit;
             if (keepsWaiting) _waiting.Enqueue(waitingRequest);
-            else Answer(waitingRequest.Request, waitingRequest.Arrivals, now, effects);
+            else CompleteRequest(waitingRequest.Request, waitingRequest.Arrivals, now, effects);
         }
 
         // Begin another round of queries if the newest request still needs one. The head of the view never has to
@@ -120,7 +120,7 @@ internal sealed class StatusRequestHandler(ManagerView view, ClusterOverview ove
     private bool HasReportsAfter(long round) => overview.HasAllReports && (view.IsHead || overview.RoundCount > round);
 
     /// <summary>Completes a request that has stopped waiting, using the reports that have arrived.</summary>
-    private void Answer(HostedRequest request, long reportCountAtArrival, Instant now, Effects effects)
+    private void CompleteRequest(HostedRequest request, long reportCountAtArrival, Instant now, Effects effects)
     {
         Invariant.That(view.Members.Contains(overview.Reports.Reported));
         if (request is OrderGiven switchover)

@@ -5,7 +5,7 @@ namespace Ocf.Monitor;
 /// <summary>Runs a program in a session of its own, so that it can be killed with all that it has started.</summary>
 internal static class AgentProcess
 {
-    private const int MaxOutput = 4096;
+    private const int MaxOutputChars = 4096;
 
     /// <summary>
     /// How long to wait for output after the program exits. A child left in the background would keep the pipes open.
@@ -41,15 +41,15 @@ internal static class AgentProcess
     }
 
     /// <summary>Drains the pipe, so that the program never blocks, but keeps only the first characters.</summary>
-    private static async Task<string> ReadAsync(StreamReader pipe, CancellationToken end)
+    private static async Task<string> ReadAsync(StreamReader pipe, CancellationToken cancellation)
     {
         var text = new StringBuilder();
-        var buffer = new char[MaxOutput];
+        var buffer = new char[MaxOutputChars];
         try
         {
             using (pipe)
-                while (await pipe.ReadAsync(buffer, end) is > 0 and var count)
-                    text.Append(buffer, 0, Math.Min(count, MaxOutput - text.Length));
+                while (await pipe.ReadAsync(buffer, cancellation) is > 0 and var count)
+                    text.Append(buffer, 0, Math.Min(count, MaxOutputChars - text.Length));
         }
         catch (OperationCanceledException)
         {

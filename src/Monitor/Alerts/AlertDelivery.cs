@@ -21,7 +21,7 @@ internal sealed class AlertDelivery(
 
     // Where the queues of the first assignment begin: at the monitor's start, so that the start of its node is
     // reported. Null after the first assignment, because a recipient that is added later begins at the newest event.
-    private (long Position, DateTimeOffset Time)? _start = (observer.LastSequence, time.GetUtcNow());
+    private (long Position, DateTimeOffset Time)? _firstAssignmentStart = (observer.LastSequence, time.GetUtcNow());
 
     // These two collections are replaced, never modified, because other threads read them.
     private Dictionary<string, Recipient> _recipients = [];
@@ -75,7 +75,7 @@ internal sealed class AlertDelivery(
         var finalCounts = counts.Select(each => each with { Dropped = each.Dropped + each.Queued, Queued = 0 });
         _removedCounts = SumByAlert(_removedCounts.Concat(finalCounts));
         _recipients = next;
-        _start = null;
+        _firstAssignmentStart = null;
         IsDelivering = assigned is not null;
         TryFileOperation(DeleteUnusedCursors);
     }
@@ -109,7 +109,7 @@ internal sealed class AlertDelivery(
 
     private Recipient StartRecipient(string key, AlertsAssigned assignment, AlertTarget target, AlertAgent agent)
     {
-        var (position, since) = _start ?? (observer.LastSequence, time.GetUtcNow());
+        var (position, since) = _firstAssignmentStart ?? (observer.LastSequence, time.GetUtcNow());
         var cursor = new FeedCursor(Path.Combine(Folder, key), position, since, log);
         log.WriteLine($"alert {target.Name}: the next number is {cursor.Sequence + 1}"
             + (stateDirectory is null ? "; without --state-dir, events during a restart are missed" : ""));

@@ -44,7 +44,7 @@ internal sealed class AlertQueue
     private bool _hasOverflowed;
 
     // The failure of the agent's last call, or empty if it succeeded.
-    private string _fault = "";
+    private string _lastAgentError = "";
 
     public AlertQueue(
         AlertsAssigned assignment, AlertTarget target, FeedCursor cursor, AlertAgent agent, TextWriter log)
@@ -71,7 +71,9 @@ internal sealed class AlertQueue
 
     /// <summary>The recipient's problem: the agent's last failure, or else an overflow. Empty if none.</summary>
     public AlertResult Health =>
-        new(Target.Name, _fault == "" && _hasOverflowed ? "the agent is too slow, and alerts were dropped" : _fault);
+        new(Target.Name, _lastAgentError == "" && _hasOverflowed
+            ? "the agent is too slow, and alerts were dropped"
+            : _lastAgentError);
 
     public async Task RunAsync(IClusterObserver observer, TimeProvider time, CancellationToken stop)
     {
@@ -92,14 +94,14 @@ internal sealed class AlertQueue
         {
             var change = entry.Change;
             var isNew = _cursor.ShouldReport(entry, time.GetUtcNow());
-            var variables = isNew ? AlertVariables.ForChange(change, Assignment, Target) : null;
+            var alertVariables = isNew ? AlertVariables.ForChange(change, Assignment, Target) : null;
             if (change.Kind == ChangeKind.ViewInstalled) coordinator = change.Node;
-            if (variables is not null && change.Kind == ChangeKind.AttributeChanged)
+            if (alertVariables is not null && change.Kind == ChangeKind.AttributeChanged)
             {
                 // Every member sees the change, so only the coordinator reports it. If no coordinator is known (the
                 // name is empty), this node reports the change, because a duplicate alert is better than a lost one.
                 if (coordinator is null or "") coordinator = (await observer.GetAsync(stop)).Status.Coordinator;
-                if (coordinator != "" && coordinator != Assignment.Node) variables = null;
+                if (coordinator != "" && coordinator != Assignment.Node) alertVariables = null;
             }
 
             lock (_gate)
@@ -107,12 +109,12 @@ internal sealed class AlertQueue
                 // The feed's own sequence number is what this class calls the position.
                 _lastRead.Position = entry.Sequence;
                 if (isNew && change.Kind == ChangeKind.Gap) SkipNumber(change);
-                if (variables is not null)
+                if (alertVariables is not null)
                 {
                     _unfinished++;
                     _lastRead.Sequence++;
                     _waiting.Writer
-                        .TryWrite(new PendingAlert(_lastRead.Sequence, entry.Sequence, entry.Time, variables));
+                        .TryWrite(new PendingAlert(_lastRead.Sequence, entry.Sequence, entry.Time, alertVariables));
                 }
                 else if (_unfinished == 0)
                 {
@@ -153,7 +155,7 @@ internal sealed class AlertQueue
         try
         {
             var result = await _agent.CallAsync(Assignment, Target, alert, kill);
-            _fault = result.Fault;
+            _lastAgentError = result.Fault;
             if (result.Fault != "") Log($"number {alert.Sequence} has failed: {result.Fault}");
             if (result.Output != "") Log($"for number {alert.Sequence} the agent printed: {result.Output}");
             if (result.Fault == "") _delivered++;

@@ -42,14 +42,14 @@ internal sealed class AlertSession(Cluster cluster, AlertDelivery delivery, Text
         await using var queues = delivery;
 
         // Keep a session with the node until the monitor is stopped, or a bug faults the task delivery.Failure.
-        await LinkedTasks.RunAsync(stop, ConnectAsync, delivery.Failure.WaitAsync);
+        await LinkedTasks.RunAsync(stop, RunSessionsAsync, delivery.Failure.WaitAsync);
         // Drain the queues, or at a shutdown the node's last alerts would wait for the next boot.
         var drainTime = Stopwatch.StartNew();
         while (drainTime.Elapsed < DrainTimeout && queues.Counts.Any(count => count.Queued > 0))
             await Task.Delay(RetryInterval, CancellationToken.None);
     }
 
-    private async Task ConnectAsync(CancellationToken stop)
+    private async Task RunSessionsAsync(CancellationToken stop)
     {
         while (true)
         {
@@ -58,7 +58,8 @@ internal sealed class AlertSession(Cluster cluster, AlertDelivery delivery, Text
                 using var node = await cluster.WaitForNodeAsync(stop);
                 if (_refusal != "") await Task.Delay(StandbyDelay, stop);
                 await node.SendAsync(new DeliverAlerts(), stop, OfferCall);
-                await LinkedTasks.RunAsync(stop, end => ReceiveAsync(node, end), end => ReportAsync(node, end));
+                await LinkedTasks.RunAsync(
+                    stop, end => ReceiveAsync(node, end), end => ReportHealthPeriodicallyAsync(node, end));
             }
             catch (RequestRefusedException refused)
             {
@@ -100,7 +101,7 @@ internal sealed class AlertSession(Cluster cluster, AlertDelivery delivery, Text
         }
     }
 
-    private async Task ReportAsync(Connection node, CancellationToken stop)
+    private async Task ReportHealthPeriodicallyAsync(Connection node, CancellationToken stop)
     {
         using var timer = new PeriodicTimer(AlertBroker.ReportInterval);
         while (await timer.WaitForNextTickAsync(stop)) await SendAsync(node, new(NoTest, delivery.Health), stop);

@@ -13,7 +13,7 @@ internal static class HealthRoutes
     /// Caches, for each cluster status, an index of its resources by id. A node of an earlier release sends all
     /// resources, and a check should not have to search them.
     /// </summary>
-    private static readonly ConditionalWeakTable<ClusterStatus, ILookup<string, ResourceSummary>> Indexes = [];
+    private static readonly ConditionalWeakTable<ClusterStatus, ILookup<string, ResourceSummary>> ResourceIndexes = [];
 
     public static void Map(Routes routes, IClusterObserver observer)
     {
@@ -24,17 +24,18 @@ internal static class HealthRoutes
             MapCheck($"/{role}/*", (snapshot, id, _) => Evaluate(snapshot, role, id));
         foreach (var check in DatabaseCheck.All)
         foreach (var route in new[] { $"/{check.Name}", $"/{check.Name}/*" })
-            MapCheck(route, check.Evaluate, reads: SnapshotReader.AllDatabases);
+            MapCheck(route, check.Evaluate, resourceSelector: SnapshotReader.AllDatabases);
 
         // Registers one check. 'reads' selects which resources the snapshot must cover; by default that is the resource
         // that the path names. 'evaluate' gets the snapshot, the id and the query, and returns a status code and text.
         void MapCheck(
-            string route, Func<Snapshot, string, IQueryCollection, (int, string)> evaluate, string? reads = null) =>
+            string route, Func<Snapshot, string, IQueryCollection, (int, string)> evaluate,
+            string? resourceSelector = null) =>
             routes.Map(route, async context =>
             {
                 // In "/running/web", for example, the id is "web". "/health" has none.
                 var id = context.Request.Path.Value?.Split('/', 3) is [_, _, var pathId] ? pathId : "";
-                var snapshot = await observer.GetHealthAsync(reads ?? id, context.RequestAborted);
+                var snapshot = await observer.GetHealthAsync(resourceSelector ?? id, context.RequestAborted);
                 (int, string) result;
                 if (!snapshot.IsAnswering) result = (503, snapshot.Problem);
                 else if (snapshot.MayBeOutdated())
@@ -58,7 +59,7 @@ internal static class HealthRoutes
     internal static (int, string) Evaluate(Snapshot snapshot, string role, string id)
     {
         var status = snapshot.Status;
-        var matches = Indexes.GetValue(status, BuildIndex)[id].ToList();
+        var matches = ResourceIndexes.GetValue(status, BuildIndex)[id].ToList();
         if (matches is []) return (404, "the cluster has no resource, group, clone or bundle with this id");
         // A node of release 0.1.0 reports too little to tell whether a resource is promotable, so assume that it is.
         var mayBePromotable =

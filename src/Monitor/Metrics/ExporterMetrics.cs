@@ -128,7 +128,7 @@ internal static class ExporterMetrics
     private static bool[] GetRingHealth(Snapshot snapshot) =>
     [
         // IsImpaired is null for a peer whose heartbeats arrive on no network. Its links do not count against any.
-        .. from link in PeerLink.AllOf(snapshot)
+        .. from link in PeerLink.ListLinks(snapshot)
            where link.IsImpaired is not null
            group link by link.Network into ring
            select ring.All(link => link.IsImpaired == false),
@@ -141,7 +141,7 @@ internal static class ExporterMetrics
     private static IEnumerable<Row> Rows(Snapshot snapshot)
     {
         var rows = ResourceRow.ListRows(snapshot.Status).ToLookup(row => row.Resource.Id);
-        foreach (var (resource, target) in ResourceMetrics.WithTargets(snapshot))
+        foreach (var (resource, target) in ResourceMetrics.PairWithConfiguredTargets(snapshot))
         {
             var resourceRows = rows[resource.Id];
             foreach (var row in resourceRows) yield return Row.From(row);

@@ -39,16 +39,17 @@ internal sealed class MetricsRoute(
 
     private async Task WriteAsync(Stream output, CancellationToken cancellation)
     {
-        var began = clock.GetTimestamp();
+        var startTimestamp = clock.GetTimestamp();
         var snapshot = await observer.GetAsync(cancellation);
-        var nodeTexts = snapshot.IsAnswering ? await RenderOnceAsync(snapshot, cancellation) : [];
+        var nodeTexts = snapshot.IsAnswering ? await GetOrRenderNodeTextsAsync(snapshot, cancellation) : [];
         var monitorTexts = await RenderAsync(
-            [.. monitorFamilies, .. ExporterMetrics.ForScrape(clock.GetElapsedTime(began))], snapshot, last: []);
+            [.. monitorFamilies, .. ExporterMetrics.ForScrape(clock.GetElapsedTime(startTimestamp))], snapshot,
+            previousTexts: []);
         foreach (var text in monitorTexts.Concat(nodeTexts)) await output.WriteInChunksAsync(text.Bytes, cancellation);
     }
 
     /// <summary>Renders the node's metrics, unless the cache already has the texts for this snapshot.</summary>
-    private async Task<FamilyText[]> RenderOnceAsync(Snapshot snapshot, CancellationToken cancellation)
+    private async Task<FamilyText[]> GetOrRenderNodeTextsAsync(Snapshot snapshot, CancellationToken cancellation)
     {
         await _renderLock.WaitAsync(cancellation);
         try
@@ -65,11 +66,11 @@ internal sealed class MetricsRoute(
 
     /// <summary>Renders each family. A family whose samples are unchanged reuses its previous text.</summary>
     private static async Task<FamilyText[]> RenderAsync(
-        IReadOnlyList<MetricFamily> families, Snapshot snapshot, FamilyText[] last)
+        IReadOnlyList<MetricFamily> families, Snapshot snapshot, FamilyText[] previousTexts)
     {
         var texts = new FamilyText[families.Count];
         foreach (var (i, family) in families.Index())
-            texts[i] = await family.RenderAsync(snapshot, last.ElementAtOrDefault(i));
+            texts[i] = await family.RenderAsync(snapshot, previousTexts.ElementAtOrDefault(i));
         return texts;
     }
 }

@@ -15,12 +15,12 @@ internal sealed record PeerLink(string Peer, string Network, bool IsUp, bool? Is
     private const double HeartbeatWindow = HeartbeatHistory.WindowLength;
 
     /// <summary>Returns the names of all networks, or a single empty name if the peers report none.</summary>
-    private static IEnumerable<string> NetworksOf(Snapshot snapshot) =>
+    private static IEnumerable<string> GetNetworkNames(Snapshot snapshot) =>
         snapshot.Peers.SelectMany(peer => peer.Networks).Select(each => each.Network).Distinct().DefaultIfEmpty("");
 
     /// <summary>Returns a link for each pair of a network and a peer. Routers do not count as peers.</summary>
-    public static IEnumerable<PeerLink> AllOf(Snapshot snapshot) =>
-        from network in NetworksOf(snapshot)
+    public static IEnumerable<PeerLink> ListLinks(Snapshot snapshot) =>
+        from network in GetNetworkNames(snapshot)
         from peer in snapshot.Peers
         where !peer.IsRouter
         select Create(peer, network);

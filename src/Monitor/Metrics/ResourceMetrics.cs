@@ -40,21 +40,21 @@ internal static class ResourceMetrics
             from instance in resource.Instances
             select new Sample(instance.FailCount, resource.Id, instance.Node)),
         new("ocf_resource_running_instances", ["resource"], "The instances that are known to run, in any role.",
-            s => CountableResources(s).Select(each => new Sample(each.RunsOn.Count(), each.Id))),
+            s => GetResourcesIfComplete(s).Select(each => new Sample(each.RunsOn.Count(), each.Id))),
         // How many instances of each resource should run at this site.
         new("ocf_resource_wanted_instances", ["resource"], "Those that should run; 0 if disabled or at another site.",
             s =>
-            from each in WithSiteTargets(s)
-            select new Sample(WantedInstances(each.Resource, each.Target), each.Resource.Id)),
+            from each in PairWithSiteTargets(s)
+            select new Sample(CountWantedInstances(each.Resource, each.Target), each.Resource.Id)),
         new("ocf_clone_promoted_instances", ["clone"], "The promoted instances of a promotable clone.", s =>
-            from resource in CountableResources(s)
+            from resource in GetResourcesIfComplete(s)
             where resource.InClone is { IsPromotable: true }
-            group resource by resource.InClone?.Id into members
-            select new Sample(CountPromoted(members), members.Key)),
+            group resource by resource.InClone?.Id into resourcesOfClone
+            select new Sample(CountPromoted(resourcesOfClone), resourcesOfClone.Key)),
         // How many instances of each promotable clone should be promoted at this site. Each resource of a cloned group
         // has its own count, and the lowest is reported.
         new("ocf_clone_wanted_promoted_instances", ["clone"], "Those that an anonymous clone should have.", s =>
-            from each in WithSiteTargets(s)
+            from each in PairWithSiteTargets(s)
             where each.Resource.InClone is { IsPromotable: true }
             let wantedPromoted = each.Resource.IsDisabled ? 0 : each.Target?.Promoted
             group wantedPromoted by each.Resource.InClone?.Id into countsOfMembers
@@ -62,7 +62,7 @@ internal static class ResourceMetrics
     ];
 
     /// <summary>Returns how many instances should run. Null for an anonymous clone whose target is unknown.</summary>
-    private static int? WantedInstances(ResourceSummary resource, CloneTarget? target)
+    private static int? CountWantedInstances(ResourceSummary resource, CloneTarget? target)
     {
         if (resource.IsDisabled) return 0;
         if (target is not null) return target.Instances;
@@ -74,14 +74,15 @@ internal static class ResourceMetrics
     /// Returns each resource with its wanted instance counts at this site. A ticket can be required to start a group
     /// (<c>ToStart</c>) or to promote it (<c>ToPromote</c>). If another site holds that ticket, none are wanted here.
     /// </summary>
-    private static IEnumerable<(ResourceSummary Resource, CloneTarget? Target)> WithSiteTargets(Snapshot snapshot) =>
-        WithTargets(snapshot).LeftJoin(
+    private static IEnumerable<(ResourceSummary Resource, CloneTarget? Target)> PairWithSiteTargets(
+        Snapshot snapshot) =>
+        PairWithConfiguredTargets(snapshot).LeftJoin(
             snapshot.Status.Facts.Targets, each => each.Resource.Group, each => each.Group,
-            (each, siteTarget) => (each.Resource, LimitToSite(
+            (each, ticketStatus) => (each.Resource, LimitToSite(
                 each.Resource.Group,
                 each.Target,
-                runsElsewhere: siteTarget is { ToStart: TicketLack.Elsewhere },
-                isPromotedElsewhere: siteTarget is { ToPromote: TicketLack.Elsewhere })));
+                runsElsewhere: ticketStatus is { ToStart: TicketLack.Elsewhere },
+                isPromotedElsewhere: ticketStatus is { ToPromote: TicketLack.Elsewhere })));
 
     /// <summary>Reduces a group's configured target by the roles whose ticket another site holds.</summary>
     private static CloneTarget? LimitToSite(
@@ -93,20 +94,21 @@ internal static class ResourceMetrics
     }
 
     /// <summary>Returns the resources, or none while a member has not reported, because counts would be low.</summary>
-    private static IReadOnlyList<ResourceSummary> CountableResources(Snapshot snapshot) =>
+    private static IReadOnlyList<ResourceSummary> GetResourcesIfComplete(Snapshot snapshot) =>
         snapshot.Status.IsComplete ? snapshot.Status.Resources : [];
 
     /// <summary>
     /// Counts the promoted instances. The members of a cloned group on one node count as one instance.
     /// </summary>
-    private static int CountPromoted(IEnumerable<ResourceSummary> members) => (
-        from member in members
+    private static int CountPromoted(IEnumerable<ResourceSummary> resourcesOfClone) => (
+        from member in resourcesOfClone
         from instance in member.Instances
         where instance.State == ResourceState.Promoted
         select (member.Group, instance.Node)).Distinct().Count();
 
     /// <summary>Pairs each resource with the instance counts that its clone should have, if there are any.</summary>
-    public static IEnumerable<(ResourceSummary Resource, CloneTarget? Target)> WithTargets(Snapshot snapshot) =>
+    public static IEnumerable<(ResourceSummary Resource, CloneTarget? Target)> PairWithConfiguredTargets(
+        Snapshot snapshot) =>
         snapshot.Status.Resources.LeftJoin(
             snapshot.Inventory?.Clones ?? [], each => each.Group, each => each.Group, (each, target) => (each, target));
 }

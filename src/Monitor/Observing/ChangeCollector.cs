@@ -31,10 +31,10 @@ internal sealed class ChangeCollector
     private readonly SemaphoreSlim _addLock = new(1);
     private bool _hasEnded;
     private volatile string _problem = "";
-    private bool _isEarlierRelease;
+    private bool _doesNodeRunEarlierRelease;
 
     // The timestamp since which the monitor has waited for the node's first answer; null once that has come.
-    private long? _waitingSince;
+    private long? _awaitingFirstAnswerSince;
 
     public ChangeCollector(Cluster cluster, ChangeFeed feed, FeedJournal? journal, TimeSpan timeout, TextWriter log)
     {
@@ -44,7 +44,7 @@ internal sealed class ChangeCollector
         _timeout = timeout;
         _log = log;
         _position = new HistoryPosition(cluster.Time);
-        _waitingSince = cluster.Time.GetTimestamp();
+        _awaitingFirstAnswerSince = cluster.Time.GetTimestamp();
         foreach (var entry in journal?.Entries ?? [])
         {
             feed.Add(entry);
@@ -103,7 +103,7 @@ internal sealed class ChangeCollector
         {
             try
             {
-                var shouldResubscribeAtOnce = await FollowAsync(stop);
+                var shouldResubscribeAtOnce = await ReadSubscriptionAsync(stop);
                 if (shouldResubscribeAtOnce) continue;
             }
             catch (Exception fault) when (fault is IOException or RequestRefusedException)
@@ -121,19 +121,19 @@ internal sealed class ChangeCollector
     /// answer.
     /// </summary>
     /// <returns>True if the next subscription should start without a pause.</returns>
-    private async Task<bool> FollowAsync(CancellationToken stop)
+    private async Task<bool> ReadSubscriptionAsync(CancellationToken stop)
     {
         using var connection = await AwaitNodeAsync(_cluster.ConnectAsync(stop));
         await connection.SendAsync(_position.NextRequest, stop);
         var response = await AwaitNodeAsync(connection.ReadAnyAsync(stop))
             ?? throw new NodeUnavailableException("the node ended before it answered");
-        var wasEarlierRelease = _isEarlierRelease;
+        var wasEarlierRelease = _doesNodeRunEarlierRelease;
         // A node of an earlier release does not know the request, and answers that it is invalid.
-        _isEarlierRelease = response.Status == ClientStatus.Invalid;
-        if (_isEarlierRelease)
+        _doesNodeRunEarlierRelease = response.Status == ClientStatus.Invalid;
+        if (_doesNodeRunEarlierRelease)
         {
             _problem = "";
-            _waitingSince = null;
+            _awaitingFirstAnswerSince = null;
             await AddAsync(_position.OnAnswered());
             if (!wasEarlierRelease)
                 await AddAsync([_position.CreateGap("runs an earlier release, and reports no changes")]);
@@ -144,7 +144,7 @@ internal sealed class ChangeCollector
         while (Connection.EnsureAccepted(response) is { Answer: ChangeBatch batch, IsLast: var isLast })
         {
             _problem = "";
-            _waitingSince = null;
+            _awaitingFirstAnswerSince = null;
             await AddAsync(_position.OnBatch(batch));
             if (isLast) return false;
             using var silence = new CancellationTokenSource(_timeout, _cluster.Time);
@@ -192,7 +192,7 @@ internal sealed class ChangeCollector
     {
         var previousProblem = _problem;
         _problem = problem;
-        var isInStartGrace = _waitingSince is { } since && _cluster.Time.GetElapsedTime(since) < StartGrace;
+        var isInStartGrace = _awaitingFirstAnswerSince is { } since && _cluster.Time.GetElapsedTime(since) < StartGrace;
         if (!isInStartGrace) await AddAsync(_position.OnUnresponsive(problem));
         else if (problem != previousProblem) await _log.WriteLineAsync($"waiting for the node: {problem}");
     }

@@ -38,11 +38,11 @@ internal sealed class ClusterObserver : IClusterObserver
         _collector = new ChangeCollector(cluster, _feed, journal, answerTimeout, log);
         _explanations = new ExplanationCache(cluster, answerTimeout);
         _checkedIds = new RecentHealthCheckIds(cluster.Time);
-        _fullSnapshots = CreateSharedReader((last, stop) => SnapshotReader.ReadAsync(cluster, last, stop));
+        _fullSnapshots = CreateSnapshotCache((last, stop) => SnapshotReader.ReadAsync(cluster, last, stop));
         _healthSnapshots =
-            CreateSharedReader((_, stop) => SnapshotReader.ReadHealthAsync(cluster, _checkedIds.GetRecent(), stop));
+            CreateSnapshotCache((_, stop) => SnapshotReader.ReadHealthAsync(cluster, _checkedIds.GetRecent(), stop));
 
-        SnapshotCache CreateSharedReader(Func<Snapshot, CancellationToken, Task<Snapshot>> read) =>
+        SnapshotCache CreateSnapshotCache(Func<Snapshot, CancellationToken, Task<Snapshot>> read) =>
             new(read, _feed, _collector, answerTimeout, cluster.Time);
     }
 
@@ -59,8 +59,8 @@ internal sealed class ClusterObserver : IClusterObserver
     {
         while (true)
         {
-            var sequence = LastSequence;
-            var began = _time.GetTimestamp();
+            var sequenceBeforePoll = LastSequence;
+            var pollStartedAt = _time.GetTimestamp();
             var snapshot = await GetAsync(stop);
             await _collector.AddAsync(_verdicts.Observe(snapshot));
 
@@ -73,7 +73,8 @@ internal sealed class ClusterObserver : IClusterObserver
             {
                 await Task.Delay(BusyInterval, _time, stop);
             }
-            while (!isSettling && sequence == LastSequence && _time.GetElapsedTime(began) < IdleInterval);
+            while (!isSettling && sequenceBeforePoll == LastSequence
+                && _time.GetElapsedTime(pollStartedAt) < IdleInterval);
         }
     }
 

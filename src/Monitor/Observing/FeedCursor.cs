@@ -13,7 +13,7 @@ internal sealed class FeedCursor
     private readonly string? _path;
     private readonly TextWriter _log;
     private readonly long _sinceUnixMs;
-    private bool _hasFailed;
+    private bool _hasLoggedWriteFailure;
 
     /// <param name="path">The cursor's file; null to persist nothing.</param>
     /// <param name="position">The current end of the feed, where the cursor starts if nothing is stored.</param>
@@ -70,8 +70,8 @@ internal sealed class FeedCursor
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
-            if (!_hasFailed) _log.WriteLine($"a restart may repeat or miss messages: {fault.Message}");
-            _hasFailed = true;
+            if (!_hasLoggedWriteFailure) _log.WriteLine($"a restart may repeat or miss messages: {fault.Message}");
+            _hasLoggedWriteFailure = true;
         }
     }
 

@@ -102,7 +102,7 @@ internal sealed class FeedJournal : IDisposable
     }
 
     /// <summary>Computes the CRC-32C of a record, without the checksum field at its start.</summary>
-    private static uint ChecksumOf(ReadOnlySpan<byte> record)
+    private static uint ComputeChecksum(ReadOnlySpan<byte> record)
     {
         var sum = uint.MaxValue;
         foreach (var each in record[sizeof(uint)..]) sum = BitOperations.Crc32C(sum, each);
@@ -116,7 +116,7 @@ internal sealed class FeedJournal : IDisposable
         {
             byte[] record = [.. new byte[FrameOffset], .. ClientFrames.Encode(change)];
             BinaryPrimitives.WriteInt64BigEndian(record.AsSpan(sizeof(uint)), sequence);
-            BinaryPrimitives.WriteUInt32BigEndian(record, ChecksumOf(record));
+            BinaryPrimitives.WriteUInt32BigEndian(record, ComputeChecksum(record));
             file.Write(record);
         }
 
@@ -133,7 +133,7 @@ internal sealed class FeedJournal : IDisposable
             if (ClientFrames.LengthOf(rest[FrameOffset..], rest.Length - HeaderLength) is not { } length) return false;
             var record = rest[..(HeaderLength + length)];
             var sequence = BinaryPrimitives.ReadInt64BigEndian(record[sizeof(uint)..]);
-            if (BinaryPrimitives.ReadUInt32BigEndian(record) != ChecksumOf(record)) return false;
+            if (BinaryPrimitives.ReadUInt32BigEndian(record) != ComputeChecksum(record)) return false;
             if (previousSequence is not null && sequence != previousSequence + 1) return false;
             if (!ClientFrames.TryDecode<Change>(record[HeaderLength..], Composition.Codec, out var change))
                 return false;

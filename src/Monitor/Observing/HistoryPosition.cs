@@ -15,7 +15,7 @@ internal sealed class HistoryPosition(TimeProvider time)
     private (ulong View, bool IsQuorate) _membership;
 
     // Whether the feed has the DaemonStopped change of the incarnation in NextRequest.
-    private bool _hasStopped;
+    private bool _hasSeenDaemonStop;
     private bool _isUnresponsive;
 
     /// <summary>The request that subscribes to the node's changes after those that the feed has.</summary>
@@ -31,7 +31,7 @@ internal sealed class HistoryPosition(TimeProvider time)
         if (change.Kind is ChangeKind.DaemonStarted or ChangeKind.ResourceChanged)
             _node = (change.Node, change.NodeNumber);
         var isSameIncarnation = change.Incarnation == NextRequest.Incarnation;
-        _hasStopped = change.Kind == ChangeKind.DaemonStopped || (_hasStopped && isSameIncarnation);
+        _hasSeenDaemonStop = change.Kind == ChangeKind.DaemonStopped || (_hasSeenDaemonStop && isSameIncarnation);
         NextRequest = new(change.Incarnation, change.NodeSequence);
         _membership = (change.View, change.IsQuorate);
     }
@@ -46,13 +46,14 @@ internal sealed class HistoryPosition(TimeProvider time)
         var isNewIncarnation = hasReadBefore && batch.Incarnation != NextRequest.Incarnation;
 
         // After a restart, the feed is complete only if it has the stop of the directly preceding incarnation.
-        var hasSeenPrecedingStop = _hasStopped && batch.PreviousIncarnation == NextRequest.Incarnation;
-        var hasMissedEnd = isNewIncarnation && !hasSeenPrecedingStop;
+        var hasSeenPrecedingStop = _hasSeenDaemonStop && batch.PreviousIncarnation == NextRequest.Incarnation;
+        var mayHaveMissedChanges = isNewIncarnation && !hasSeenPrecedingStop;
         foreach (var change in batch.Changes) Advance(change);
         NextRequest = new WatchChanges(batch.Incarnation, batch.Last);
         _node = (batch.Node, batch.NodeNumber);
         List<Change> changes = [.. OnAnswered()];
-        if (hasMissedEnd) changes.Add(CreateGap("has restarted, and its last changes before that may be missing"));
+        if (mayHaveMissedChanges)
+            changes.Add(CreateGap("has restarted, and its last changes before that may be missing"));
         if (batch.Missed > 0)
             changes.Add(CreateGap($"no longer has {batch.Missed} changes") with { Count = batch.Missed });
         return [.. changes, .. batch.Changes];

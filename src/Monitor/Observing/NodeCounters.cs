@@ -21,7 +21,7 @@ internal sealed record NodeCounters(
     /// <summary>Reads the counters from a status. Returns null if a required one is missing.</summary>
     public static NodeCounters? FromStatus(StatusDetails details)
     {
-        var isComplete = true;
+        var hasAllRequired = true;
         var counters = new NodeCounters(
             ReadRequired(StateUsage.BytesUsed), ReadRequired(StateUsage.BytesLimit),
             ReadRequired(ReplicatedState.EntriesGauge),
@@ -33,12 +33,12 @@ internal sealed record NodeCounters(
             ReadRequired(InDoubtTransactions.CountGauge),
             InDoubtTransactions.OldestAgeGauge.ReadFrom(details.Components),
             QueueHealth.FailedMessages.ReadFrom(details.Components));
-        return isComplete ? counters : null;
+        return hasAllRequired ? counters : null;
 
         long ReadRequired(Gauge gauge)
         {
             var number = gauge.ReadFrom(details.Components);
-            isComplete &= number is not null;
+            hasAllRequired &= number is not null;
             return number ?? 0;
         }
     }

@@ -18,8 +18,8 @@ internal static class OutdatedViews
                 node => snapshot.Quorum?.Nodes.FirstOrDefault(voter => voter.Name == node.Name)?.Votes ?? 1L);
 
         // IsOneWay means that this node hears the peer, and the peer reports that it does not hear this node.
-        var votesAgainst =
+        var votesNotHearingThisNode =
             snapshot.Peers.Where(peer => peer.IsOneWay).Sum(peer => votesByMember.GetValueOrDefault(peer.Node));
-        return votesAgainst > 0 && 2 * votesAgainst >= votesByMember.Values.Sum();
+        return votesNotHearingThisNode > 0 && 2 * votesNotHearingThisNode >= votesByMember.Values.Sum();
     }
 }

@@ -53,7 +53,7 @@ internal sealed class SnapshotCache(
     /// another node does not appear in this node's feed. It is then five times the duration of the read, so that slow
     /// reads do not keep the node busy.
     /// </summary>
-    private static TimeSpan LifetimeOf(ClusterStatus status, TimeSpan readDuration) =>
+    private static TimeSpan ComputeCacheLifetime(ClusterStatus status, TimeSpan readDuration) =>
         status.IsSettled
             ? MaxAge
             : new TimeSpan(Math.Clamp(5 * readDuration.Ticks, MinReadInterval.Ticks, MaxAge.Ticks));
@@ -94,7 +94,7 @@ internal sealed class SnapshotCache(
             var snapshot = await read(_lastGood.Snapshot, timeout.Token);
             var reading = new ReadResult(snapshot with { Sequence = sequence }, time.GetTimestamp())
             {
-                Lifetime = LifetimeOf(snapshot.Status, time.GetElapsedTime(began)),
+                Lifetime = ComputeCacheLifetime(snapshot.Status, time.GetElapsedTime(began)),
             };
             _lastGood = reading;
             return reading;

@@ -38,31 +38,32 @@ internal static class SnapshotReader
             // Only these two requests wait for other nodes. Send the rest afterwards, so that all answers show the same
             // moment.
             var statusRequest = ClusterStatus.GetWithFactsAsync(cluster, explain: "", cancellation);
-            var survival = TryRequestAsync<SurvivalTold>(cluster, new GetSurvival(SurvivalTimeout), cancellation);
-            await Task.WhenAll(statusRequest, survival);
+            var survivalRequest =
+                TryRequestAsync<SurvivalTold>(cluster, new GetSurvival(SurvivalTimeout), cancellation);
+            await Task.WhenAll(statusRequest, survivalRequest);
             var status = await statusRequest;
-            var peers = TryRequestAsync<LivenessTold>(cluster, new GetLiveness(), cancellation);
-            var quorum = TryRequestAsync<QuorumReport>(cluster, new GetQuorum(), cancellation);
-            var inventory =
+            var peersRequest = TryRequestAsync<LivenessTold>(cluster, new GetLiveness(), cancellation);
+            var quorumRequest = TryRequestAsync<QuorumReport>(cluster, new GetQuorum(), cancellation);
+            var inventoryRequest =
                 TryRequestAsync<InventoryPart>(cluster, new GetInventory(last.ActionsVersion), cancellation);
-            await Task.WhenAll(peers, quorum, inventory);
-            ulong?[] views = [(await survival).View, (await quorum).View, (await inventory).View];
-            if (attempt < MaxAttempts && HasOtherView(views, status)) continue;
-            var inventoryParts = (await inventory).Parts;
+            await Task.WhenAll(peersRequest, quorumRequest, inventoryRequest);
+            ulong?[] views = [(await survivalRequest).View, (await quorumRequest).View, (await inventoryRequest).View];
+            if (attempt < MaxAttempts && IsAnyFromAnotherView(views, status)) continue;
+            var inventoryParts = (await inventoryRequest).Parts;
             // The node leaves out the actions if the version in the request is still current.
             var version = inventoryParts is [var head, ..] ? head.Version : null;
             var areActionsUnchanged = version is not null && version == last.ActionsVersion;
             var actions = areActionsUnchanged ? last.Actions : [.. inventoryParts.SelectMany(part => part.Actions)];
             return new Snapshot(status, cluster.Time.GetUtcNow())
             {
-                Peers = [.. (await peers).Parts.SelectMany(part => part.Peers)],
-                Quorum = (await quorum).Parts is [var report] ? report : null,
+                Peers = [.. (await peersRequest).Parts.SelectMany(part => part.Peers)],
+                Quorum = (await quorumRequest).Parts is [var report] ? report : null,
                 Inventory = inventoryParts is [var first, ..] ? first.Inventory : null,
                 Actions = actions,
                 ActionsVersion = version,
                 Preferences = [.. inventoryParts.SelectMany(part => part.Preferences)],
-                Reasons = ReasonsOf(status, actions),
-                Survival = [.. (await survival).Parts.Select(part => part.Survival)],
+                Reasons = ExplainPlacements(status, actions),
+                Survival = [.. (await survivalRequest).Parts.Select(part => part.Survival)],
                 Counters = NodeCounters.FromStatus(status.Details),
             };
         }
@@ -94,16 +95,16 @@ internal static class SnapshotReader
             var inventory = mayHaveTooManyInstances
                 ? await TryRequestAsync<InventoryPart>(cluster, new GetInventory(), cancellation)
                 : ([], null);
-            var peers = TryRequestAsync<LivenessTold>(cluster, new GetLiveness(), cancellation);
-            var quorum = TryRequestAsync<QuorumReport>(cluster, new GetQuorum(), cancellation);
-            await Task.WhenAll(peers, quorum);
-            ulong?[] views = [(await quorum).View, inventory.View];
-            if (attempt < MaxAttempts && HasOtherView(views, status)) continue;
+            var peersRequest = TryRequestAsync<LivenessTold>(cluster, new GetLiveness(), cancellation);
+            var quorumRequest = TryRequestAsync<QuorumReport>(cluster, new GetQuorum(), cancellation);
+            await Task.WhenAll(peersRequest, quorumRequest);
+            ulong?[] views = [(await quorumRequest).View, inventory.View];
+            if (attempt < MaxAttempts && IsAnyFromAnotherView(views, status)) continue;
             return new Snapshot(status with { Facts = facts }, cluster.Time.GetUtcNow())
             {
                 HealthCheckIds = ids,
-                Peers = [.. (await peers).Parts.SelectMany(part => part.Peers)],
-                Quorum = (await quorum).Parts is [var report] ? report : null,
+                Peers = [.. (await peersRequest).Parts.SelectMany(part => part.Peers)],
+                Quorum = (await quorumRequest).Parts is [var report] ? report : null,
                 Inventory = inventory.Parts is [var first, ..] ? first.Inventory : null,
             };
         }
@@ -114,7 +115,7 @@ internal static class SnapshotReader
     /// <summary>
     /// Whether an answer was given in another view than the status. Null stands for an answer that was not given.
     /// </summary>
-    private static bool HasOtherView(ulong?[] views, ClusterStatus status) =>
+    private static bool IsAnyFromAnotherView(ulong?[] views, ClusterStatus status) =>
         views.Any(view => view is not null && view != status.View);
 
     /// <summary>
@@ -144,7 +145,8 @@ internal static class SnapshotReader
     }
 
     /// <summary>Explains, by resource id, why a resource does not run, or why it was placed on its node.</summary>
-    public static Dictionary<string, string> ReasonsOf(ClusterStatus status, IReadOnlyList<ActionSummary> actions)
+    public static Dictionary<string, string> ExplainPlacements(
+        ClusterStatus status, IReadOnlyList<ActionSummary> actions)
     {
         var placements = actions.Where(each => each.IsPlacement).ToLookup(each => each.Resource);
         var reasons = new Dictionary<string, string>();

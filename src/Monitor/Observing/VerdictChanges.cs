@@ -23,8 +23,8 @@ internal sealed class VerdictChanges(TimeProvider time)
     private static readonly TimeSpan UnknownForecastTime = TimeSpan.FromMinutes(1);
 
     // Start from the healthy verdicts, so that a cluster that is healthy at the start is not reported.
-    private readonly Topic _health = new() { Reported = HealthLevel.Ok.ToLowerName() };
-    private readonly Topic _forecast = new() { Reported = NoOutageText };
+    private readonly Topic _health = new() { ReportedKey = HealthLevel.Ok.ToLowerName() };
+    private readonly Topic _forecast = new() { ReportedKey = NoOutageText };
 
     /// <summary>
     /// Whether a verdict has just begun to differ from the reported one, and will be reported if that lasts.
@@ -36,8 +36,8 @@ internal sealed class VerdictChanges(TimeProvider time)
     /// </summary>
     public void Restore(Change change)
     {
-        if (change.Kind == ChangeKind.HealthChanged) _health.Reported = ComparisonKeyOf(change);
-        if (change.Kind == ChangeKind.ForecastChanged) _forecast.Reported = ComparisonKeyOf(change);
+        if (change.Kind == ChangeKind.HealthChanged) _health.ReportedKey = ComparisonKeyOf(change);
+        if (change.Kind == ChangeKind.ForecastChanged) _forecast.ReportedKey = ComparisonKeyOf(change);
     }
 
     /// <summary>
@@ -61,13 +61,13 @@ internal sealed class VerdictChanges(TimeProvider time)
             + $"{verdict.Level.ToLowerName()}{(verdict.Summary == "" ? "" : ": ")}{verdict.Summary}");
         var outageCount = snapshot.Survival.Count(each => each.Verdict == SurvivalVerdict.Outage);
         var forecast = CreateChange(
-            snapshot, ChangeKind.ForecastChanged, snapshot.Forecast, outageCount, Describe(snapshot));
+            snapshot, ChangeKind.ForecastChanged, snapshot.Forecast, outageCount, DescribeForecast(snapshot));
 
         // A forecast of an outage causes a health warning. While the forecast is recomputed it is unknown, so the
         // warning disappears and the health looks OK, although the warning will probably return. In that case wait as
         // long as for an unknown forecast before reporting that the health is OK.
         var mayWarningReturn =
-            !isForecastKnown && verdict.Level == HealthLevel.Ok && _forecast.Reported != NoOutageText;
+            !isForecastKnown && verdict.Level == HealthLevel.Ok && _forecast.ReportedKey != NoOutageText;
         var isForecastComplete =
             isForecastKnown && snapshot.Survival.All(each => each.Verdict != SurvivalVerdict.Unknown);
         return
@@ -84,7 +84,7 @@ internal sealed class VerdictChanges(TimeProvider time)
     private static string ComparisonKeyOf(Change change) =>
         change is { Kind: ChangeKind.ForecastChanged, State: not "unknown" } ? change.Text : change.State;
 
-    private static string Describe(Snapshot snapshot) => snapshot.Forecast switch
+    private static string DescribeForecast(Snapshot snapshot) => snapshot.Forecast switch
     {
         SurvivalVerdict.Survives => NoOutageText,
         SurvivalVerdict.Outage => string.Join("; ",
@@ -124,10 +124,10 @@ internal sealed class VerdictChanges(TimeProvider time)
     /// </summary>
     private Change[] ReportIfSettled(Topic verdictState, Change change, TimeSpan minDuration)
     {
-        if (ComparisonKeyOf(change) == verdictState.Reported) verdictState.DiffersSince = null;
+        if (ComparisonKeyOf(change) == verdictState.ReportedKey) verdictState.DiffersSince = null;
         else verdictState.DiffersSince ??= time.GetTimestamp();
         if (verdictState.DiffersSince is not { } since || time.GetElapsedTime(since) < minDuration) return [];
-        verdictState.Reported = ComparisonKeyOf(change);
+        verdictState.ReportedKey = ComparisonKeyOf(change);
         verdictState.DiffersSince = null;
         return [change];
     }
@@ -136,7 +136,7 @@ internal sealed class VerdictChanges(TimeProvider time)
     private sealed class Topic
     {
         /// <summary>The comparison key of the last reported change. See <see cref="ComparisonKeyOf"/>.</summary>
-        public required string Reported { get; set; }
+        public required string ReportedKey { get; set; }
 
         /// <summary>The timestamp of the first difference. Null while the verdict equals the reported one.</summary>
         public long? DiffersSince { get; set; }

@@ -13,7 +13,9 @@ namespace Ocf.Monitor;
 /// </param>
 internal sealed record Notification(long Sequence, long Position, NotificationType Type, Change Change)
 {
-    /// <summary>Defines the table. Each column has a name, a value for each row, and its description in the MIB.</summary>
+    /// <summary>
+    /// Defines the table. Each column has a name, a value for each row, and its description in the MIB.
+    /// </summary>
     public static MibTable BuildLogTable(IEnumerable<Notification> rows) => MibTable
         .CreateBuilder(
             number: 90, "Log", rows, $"The last {NotificationQueue.Capacity} notifications of this run, sent or not.")

@@ -6,10 +6,10 @@ namespace Ocf.Monitor;
 /// Numbers and logs SNMP notifications, and queues them in order until the master agent has accepted them. The master
 /// agent is the machine's SNMP daemon, to which Ocf's monitor connects as a subagent.
 /// </summary>
-/// <param name="sequence">The number of the last notification.</param>
-/// <param name="position">The position, in the feed of cluster changes, of the last change that was added.</param>
+/// <param name="lastSequence">The number of the last notification.</param>
+/// <param name="feedPosition">The position, in the feed of cluster changes, of the last change that was added.</param>
 /// <param name="time">The clock for notifications about the subagent itself.</param>
-internal sealed class NotificationQueue(long sequence, long position, TimeProvider time)
+internal sealed class NotificationQueue(long lastSequence, long feedPosition, TimeProvider time)
 {
     public const int Capacity = 1000;
 
@@ -24,7 +24,7 @@ internal sealed class NotificationQueue(long sequence, long position, TimeProvid
     {
         get
         {
-            lock (_gate) return new(sequence, _waiting.Count, _sent, _dropped);
+            lock (_gate) return new(lastSequence, _waiting.Count, _sent, _dropped);
         }
     }
 
@@ -40,7 +40,7 @@ internal sealed class NotificationQueue(long sequence, long position, TimeProvid
     {
         lock (_gate)
         {
-            position = entry.Sequence;
+            feedPosition = entry.Sequence;
             if (NotificationType.ForChange(entry.Change) is { } type) Enqueue(type, entry.Change);
         }
     }
@@ -95,7 +95,7 @@ internal sealed class NotificationQueue(long sequence, long position, TimeProvid
             _unreportedDrops++;
         }
 
-        var notification = new Notification(++sequence, position, type, change);
+        var notification = new Notification(++lastSequence, feedPosition, type, change);
         _waiting.Add(notification);
         if (_log.Count == Capacity) _log.Dequeue();
         _log.Enqueue(notification);

@@ -26,7 +26,7 @@ internal sealed class OcfMib(IClusterObserver observer, NotificationQueue queue,
     // When the snapshot was read, and how long it may be reused before the node is asked again.
     private long _readAt;
     private TimeSpan _reuseDuration;
-    private int _stateHash;
+    private int _tablesHash;
 
     /// <summary>Returns the current variables. Must not be called concurrently.</summary>
     public async Task<IMibView> ReadAsync(CancellationToken cancellation)
@@ -37,7 +37,7 @@ internal sealed class OcfMib(IClusterObserver observer, NotificationQueue queue,
 
         // Start from this run's random number, so that a restart during a walk changes the generation too.
         var generation = (_runId + _changeCount) & uint.MaxValue;
-        var monitor = MibTable.CreateBuilder(
+        var monitorTable = MibTable.CreateBuilder(
             number: 1, "Monitor", [queue.Counters], "The monitor, whether or not its node answers.")
             .Number("Generation", _ => generation,
                 "The first object of a walk. It changes with any row or value of the cluster but gauges and counters.")
@@ -49,12 +49,12 @@ internal sealed class OcfMib(IClusterObserver observer, NotificationQueue queue,
             .Counter("SentNotifications", row => row.Sent, "The notifications that it has taken in this run.")
             .Counter("DroppedNotifications", row => row.Dropped, "Those that it refused, or that a full queue dropped.")
             .Build();
-        var end = MibTable.CreateBuilder(number: 99, "End", [snapshot], "The end of a walk.")
+        var endTable = MibTable.CreateBuilder(number: 99, "End", [snapshot], "The end of a walk.")
             .Text("EndView", row => row.IsAnswering ? row.Status.ViewName : null, "The same as ocfView.")
             .Number("EndGeneration", _ => generation,
                 "The same as ocfGeneration. A walk in which the two differ has spanned a change.")
             .Build();
-        return new MibView([monitor, BuildIdentityTable(), .. _tables, queue.Log, end]);
+        return new MibView([monitorTable, BuildIdentityTable(), .. _tables, queue.Log, endTable]);
     }
 
     /// <summary>
@@ -106,7 +106,7 @@ internal sealed class OcfMib(IClusterObserver observer, NotificationQueue queue,
         var hash = new HashCode();
         foreach (var table in _tables) table.AddStateTo(ref hash);
         var stateHash = hash.ToHashCode();
-        if (stateHash != _stateHash) _changeCount++;
-        _stateHash = stateHash;
+        if (stateHash != _tablesHash) _changeCount++;
+        _tablesHash = stateHash;
     }
 }

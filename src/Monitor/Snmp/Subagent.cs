@@ -79,7 +79,7 @@ internal sealed class Subagent
     {
         _queue.Add(NotificationType.Started, "the monitor has started");
         using var abort = new CancellationTokenSource(Timeout.InfiniteTimeSpan, _time);
-        var following = FollowAsync(stop);
+        var following = QueueChangesAsync(stop);
         var serving = ServeWithRetriesAsync(stop, abort.Token);
         var completed = await Task.WhenAny(following, serving);
         await completed; // Throws if that task has failed.
@@ -88,7 +88,7 @@ internal sealed class Subagent
         await Task.WhenAll(following, serving);
     }
 
-    private async Task FollowAsync(CancellationToken stop)
+    private async Task QueueChangesAsync(CancellationToken stop)
     {
         try
         {

@@ -19,11 +19,12 @@ internal sealed class JobChannel(Group group, MpiJob job)
 
     /// <summary>
     /// Joins a job's group, with rules that keep other clients from sending to it and from expelling its members.
-    /// <paramref name="ticket"/> is the token with which a node's proxy gets admitted; the job's submitter has none.
+    /// <paramref name="admissionToken"/> is the token with which a node's proxy gets admitted; the job's submitter has
+    /// none.
     /// </summary>
-    public static Task<Group> JoinAsync(Cluster cluster, string jobId, string ticket, CancellationToken stop) =>
+    public static Task<Group> JoinAsync(Cluster cluster, string jobId, string admissionToken, CancellationToken stop) =>
         cluster.JoinAsync(
-            $"mpi/{jobId}", new GroupOptions { IsClosed = true, AsksMembers = true, Text = ticket }, stop);
+            $"mpi/{jobId}", new GroupOptions { IsClosed = true, AsksMembers = true, Text = admissionToken }, stop);
 
     /// <summary>Repeats a request for as long as the node's flow control refuses it, or until the job ends.</summary>
     public static async Task RetryAsync(Func<Task> request, CancellationToken stop)

@@ -9,7 +9,8 @@ namespace Ocf.Mpi;
 /// This class runs in <c>ocf mpi run</c>, which holds the job's "entry" in the replicated state. On each of the job's
 /// nodes, a launcher service reads the entry and starts a "proxy", which runs the job's processes there.
 /// <list type="number">
-/// <item>Each proxy applies to join the job's process group, and is admitted if it proves that it read the entry.</item>
+/// <item>Each proxy applies to join the job's process group, and is admitted if it proves that it read the
+/// entry.</item>
 /// <item>When all proxies have joined, the runner sends <c>Start</c>, and relays the job's input and output.</item>
 /// <item>When the outcome is known, the runner sends <c>Stop</c>, and ends after the last output.</item>
 /// </list>

@@ -25,7 +25,7 @@ internal sealed class JobSubmission(RankCommand command, int? ranks, string[]? n
         var size = ranks ?? hosts.Length;
         // Nobody can guess the group's name, so this process is its first member and sets its rules.
         var id = RandomNumberGenerator.GetHexString(24, lowercase: true);
-        await using var group = await JobChannel.JoinAsync(cluster, id, ticket: "", startTimeout.Token);
+        await using var group = await JobChannel.JoinAsync(cluster, id, admissionToken: "", startTimeout.Token);
         var firstView = await group.ReadAsync(startTimeout.Token).OfType<GroupMembers>()
             .FirstAsync(each => each.Members.Count > 0, startTimeout.Token);
         var secret = RandomNumberGenerator.GetBytes(32);

@@ -18,7 +18,7 @@ namespace Ocf.Mpi;
 /// </list>
 /// The proxy also ends if the launcher or the runner is gone, or the node stays without quorum.
 /// </remarks>
-internal sealed class JobProxy(JobChannel channel, MpiJob job, string node, RankUser user, JobTasks tasks)
+internal sealed class JobProxy(JobChannel channel, MpiJob job, string node, RankUser user, JobTasks jobTasks)
 {
     /// <summary>How many chunks of output may await the runner's acknowledgement before the ranks block.</summary>
     private const int OutputWindow = 4;
@@ -37,30 +37,31 @@ internal sealed class JobProxy(JobChannel channel, MpiJob job, string node, Rank
     {
         if (Environment.ProcessId != 1 || MpiJob.Parse(launcher.ReadLine() ?? "") is not { } job)
             throw new CommandFailure(ExitCode.Usage, "--proxy is only for the launcher itself");
-        using var tasks = new JobTasks();
+        using var jobTasks = new JobTasks();
         StartThread(() =>
         {
             launcher.ReadToEnd();
-            tasks.Complete();
+            jobTasks.Complete();
         });
-        tasks.Start(cancellation => QuorumProbe.WatchAsync(cluster, cancellation));
-        tasks.Start(async cancellation =>
+        jobTasks.Start(cancellation => QuorumProbe.WatchAsync(cluster, cancellation));
+        jobTasks.Start(async cancellation =>
         {
             // The ticket is a token that admits this node's proxy to the job's group.
             await using var group = await JobChannel.JoinAsync(cluster, job.Id, job.ComputeTicket(node), cancellation);
-            var proxy = new JobProxy(new JobChannel(group, job), job, node, user, tasks);
+            var proxy = new JobProxy(new JobChannel(group, job), job, node, user, jobTasks);
             await foreach (var groupEvent in group.ReadAsync(cancellation)) proxy.OnEvent(groupEvent);
         });
-        await tasks.Completion;
+        await jobTasks.Completion;
     }
 
-    private static void StartThread(ThreadStart blocking) => new Thread(blocking) { IsBackground = true }.Start();
+    private static void StartThread(ThreadStart blockingWork) =>
+        new Thread(blockingWork) { IsBackground = true }.Start();
 
     private void OnEvent(GroupEvent groupEvent)
     {
         if (groupEvent is GroupMessage encrypted && channel.Decrypt(encrypted) is { } message) OnMessage(message);
         if (groupEvent is not GroupMembers members) return;
-        if (members.Gone.Any(each => each.Member.Id == job.Runner)) tasks.Complete();
+        if (members.Gone.Any(each => each.Member.Id == job.Runner)) jobTasks.Complete();
     }
 
     private void OnMessage(JobMessage message)
@@ -71,10 +72,10 @@ internal sealed class JobProxy(JobChannel channel, MpiJob job, string node, Rank
                 StartRanks();
                 break;
             case JobMessageKind.Stop:
-                tasks.Start(StopAsync);
+                jobTasks.Start(StopAsync);
                 break;
             case JobMessageKind.Input when _ranks is [{ Rank: 0 } first, ..]:
-                tasks.Start(async cancellation =>
+                jobTasks.Start(async cancellation =>
                 {
                     if (await first.TryWriteAsync(message.Data, cancellation))
                         await channel.SendAsync(new(JobMessageKind.InputWritten), cancellation);
@@ -105,13 +106,13 @@ internal sealed class JobProxy(JobChannel channel, MpiJob job, string node, Rank
             // The list has the ranks that did start, so the next one has failed.
             var failedRank = rankNumbers[_ranks.Count];
             var failure = new JobMessage(JobMessageKind.Failed, failedRank, ExitCode.Unavailable, reason);
-            tasks.Start(cancellation => channel.SendAsync(failure, cancellation));
+            jobTasks.Start(cancellation => channel.SendAsync(failure, cancellation));
         }
 
         foreach (var rank in _ranks)
         {
-            tasks.Start(cancellation => ServeRankAsync(rank, cancellation));
-            tasks.Start(cancellation =>
+            jobTasks.Start(cancellation => ServeRankAsync(rank, cancellation));
+            jobTasks.Start(cancellation =>
             {
                 // Descriptors 1 and 2 are the rank's standard output and standard error.
                 var forwarding = Task.WhenAll(
@@ -150,6 +151,6 @@ internal sealed class JobProxy(JobChannel channel, MpiJob job, string node, Rank
         foreach (var rank in _ranks) rank.Kill();
         await Task.WhenAll([.. _outputTasks, .. _ranks.Select(rank => rank.Exit)]);
         await channel.SendAsync(new(JobMessageKind.Stopped), cancellation);
-        tasks.Complete();
+        jobTasks.Complete();
     }
 }

@@ -14,8 +14,8 @@ internal sealed class MpiLauncher(Cluster cluster, string? socket, RankUser user
     private static readonly TimeSpan RetryPause = TimeSpan.FromSeconds(1);
 
     // The proxies, by the key of the job's entry. A proxy that has exited stays here, so that no job starts twice.
-    private readonly Dictionary<string, JobNamespace> _jobs = [];
-    private string _lastLine = "";
+    private readonly Dictionary<string, JobNamespace> _proxiesByJobKey = [];
+    private string _lastLoggedLine = "";
 
     /// <summary>Runs until the process is killed. The registration and the proxies need no cleanup then.</summary>
     public async Task RunAsync()
@@ -59,29 +59,29 @@ internal sealed class MpiLauncher(Cluster cluster, string? socket, RankUser user
             {
                 // IsWhole marks a snapshot of all jobs. It lists no removals, so the jobs that it lacks have ended.
                 var endedKeys = update.IsWhole
-                    ? _jobs.Keys.Except(update.Entries.Select(each => each.Key))
+                    ? _proxiesByJobKey.Keys.Except(update.Entries.Select(each => each.Key))
                     : update.Removed;
                 EndProxies(endedKeys);
                 // The token identifies this registration, so that a later launcher does not run the same job again.
-                foreach (var entry in update.Entries) StartProxy(entry, new MpiHost(node, hold.Token));
+                foreach (var entry in update.Entries) StartProxyIfNeeded(entry, new MpiHost(node, hold.Token));
             }
         }
         finally
         {
-            EndProxies(_jobs.Keys);
+            EndProxies(_proxiesByJobKey.Keys);
         }
     }
 
     /// <summary>Starts a proxy if a client holds the job's entry, and the job names this launcher.</summary>
-    private void StartProxy(Entry entry, MpiHost self)
+    private void StartProxyIfNeeded(Entry entry, MpiHost self)
     {
         var isHeldByClient = entry.Holder != "";
-        if (!isHeldByClient || _jobs.ContainsKey(entry.Key)) return;
+        if (!isHeldByClient || _proxiesByJobKey.ContainsKey(entry.Key)) return;
         if (MpiJob.Parse(entry.Value) is not { } job || !job.Hosts.Contains(self)) return;
         Log($"{entry.Key} from {entry.Holder}: starting {job.Command.Arguments.FirstOrDefault()}");
         string[] proxyCommand =
             [.. ProcessImage.SelfCommand, "mpi", "serve", "--user", user.Name, "--proxy", self.Node];
-        _jobs[entry.Key] =
+        _proxiesByJobKey[entry.Key] =
             JobNamespace.Start(socket is null ? proxyCommand : [.. proxyCommand, "--socket", socket], job);
     }
 
@@ -89,8 +89,8 @@ internal sealed class MpiLauncher(Cluster cluster, string? socket, RankUser user
     {
         foreach (var key in keys.ToArray())
         {
-            if (!_jobs.Remove(key, out var job)) continue;
-            job.Dispose();
+            if (!_proxiesByJobKey.Remove(key, out var proxy)) continue;
+            proxy.Dispose();
             Log($"{key}: ended");
         }
     }
@@ -98,7 +98,7 @@ internal sealed class MpiLauncher(Cluster cluster, string? socket, RankUser user
     /// <summary>Logs a line, unless it repeats the previous one.</summary>
     private void Log(string line)
     {
-        if (line != _lastLine) terminal.Error.WriteLine($"ocf: {line}");
-        _lastLine = line;
+        if (line != _lastLoggedLine) terminal.Error.WriteLine($"ocf: {line}");
+        _lastLoggedLine = line;
     }
 }

@@ -173,7 +173,7 @@ internal sealed class RankProcess
     }
 
     /// <summary>Creates a pipe, and returns our end. <paramref name="direction"/> is as seen from our end.</summary>
-    private static AnonymousPipeClientStream OpenPipe(PipeDirection direction, RankUser user, out int childDescriptors)
+    private static AnonymousPipeClientStream OpenPipe(PipeDirection direction, RankUser user, out int childEnd)
     {
         Span<int> ends = stackalloc int[2];
         ThrowIfFailed(Libc.Pipe(ends, Libc.CloseOnExec));
@@ -181,7 +181,7 @@ internal sealed class RankProcess
         var readEnd = ends[0];
         var writeEnd = ends[1];
         var parentEnd = direction == PipeDirection.In ? readEnd : writeEnd;
-        childDescriptors = direction == PipeDirection.In ? writeEnd : readEnd;
+        childEnd = direction == PipeDirection.In ? writeEnd : readEnd;
         return new AnonymousPipeClientStream(direction, new SafePipeHandle(parentEnd, ownsHandle: true));
     }
 

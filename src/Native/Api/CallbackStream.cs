@@ -34,7 +34,7 @@ internal abstract class CallbackStream(Session session) : SessionHandle(session)
         {
             // If a callback was posted just in time, the open counts as successful.
             if (!TryFailOpen(fault)) return Id;
-            Cancel();
+            CloseWithoutWaiting();
             throw;
         }
 
@@ -82,7 +82,7 @@ internal abstract class CallbackStream(Session session) : SessionHandle(session)
         lock (_gate)
         {
             if (_firstCallback.Task.IsFaulted) return;
-            Session.Mailbox.Post(WhileOpen(() =>
+            Session.Mailbox.Post(WrapToRunOnlyWhileOpen(() =>
             {
                 Interlocked.Add(ref _backlogBytes, -bytes - CallbackOverheadBytes);
                 callback();

@@ -10,8 +10,8 @@ internal abstract class SessionHandle(Session session)
     private readonly CancellationTokenSource _stop = new();
     private readonly TaskCompletionSource _released = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Lock _lossLock = new();
-    private CancellationTokenRegistration _onEnded;
-    private CancellationTokenRegistration _onClosed;
+    private CancellationTokenRegistration _sessionEndedRegistration;
+    private CancellationTokenRegistration _sessionClosedRegistration;
 
     // Why the handle was lost; null while it is not lost.
     private volatile Exception? _loss;
@@ -31,8 +31,8 @@ internal abstract class SessionHandle(Session session)
     {
         Id = Handles.Add(this);
         OnOpened();
-        _onClosed = session.Closed.Register(Cancel);
-        _onEnded = session.Ended.Register(() => MarkLost(session.CreateEndedError()));
+        _sessionClosedRegistration = session.Closed.Register(CloseWithoutWaiting);
+        _sessionEndedRegistration = session.Ended.Register(() => MarkLost(session.CreateEndedError()));
         _ = HoldUntilLostAsync();
         return Id;
     }
@@ -40,7 +40,7 @@ internal abstract class SessionHandle(Session session)
     /// <summary>Closes the handle, and waits a limited time for the background task to release what it holds.</summary>
     public void Close()
     {
-        Cancel();
+        CloseWithoutWaiting();
         _released.Task.Wait(Session.CloseTimeout);
     }
 
@@ -103,33 +103,33 @@ internal abstract class SessionHandle(Session session)
     /// <summary>
     /// Wraps a callback so that it is dropped once the handle is closed or its loss has been reported.
     /// </summary>
-    protected Action WhileOpen(Action callback) => () =>
+    protected Action WrapToRunOnlyWhileOpen(Action callback) => () =>
     {
         if (!_suppressCallbacks) callback();
     };
 
     /// <summary>Queues a callback for the client. It is dropped if the handle is closed first.</summary>
-    protected Task PostAsync(Action callback) => session.Mailbox.PostAsync(WhileOpen(callback), Stopped);
+    protected Task PostAsync(Action callback) => session.Mailbox.PostAsync(WrapToRunOnlyWhileOpen(callback), Stopped);
 
     protected unsafe void PostLoss(Exception fault, delegate* unmanaged<int, Errno, nint, void> onLost, nint context) =>
         PostLoss(fault, error => onLost(Id, error, context));
 
     /// <summary>Queues the callback that reports the loss. It is the last callback that the client gets.</summary>
-    protected void PostLoss(Exception fault, Action<Errno> onLost) => session.Mailbox.Post(WhileOpen(() =>
+    protected void PostLoss(Exception fault, Action<Errno> onLost) => session.Mailbox.Post(WrapToRunOnlyWhileOpen(() =>
     {
         _suppressCallbacks = true;
         onLost(Posix.RecordError(fault));
     }));
 
     /// <summary>Closes the handle without waiting for the background task.</summary>
-    protected void Cancel()
+    protected void CloseWithoutWaiting()
     {
         _suppressCallbacks = true;
         var wasClosed = Interlocked.Exchange(ref _isClosed, true);
         if (wasClosed) return;
         Handles.TryRemove(Id);
-        _onClosed.Unregister();
-        _onEnded.Unregister();
+        _sessionClosedRegistration.Unregister();
+        _sessionEndedRegistration.Unregister();
         _ = _stop.CancelAsync();
         session.DelayClose(_released.Task);
         OnClosed();

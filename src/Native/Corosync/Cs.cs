@@ -16,7 +16,7 @@ internal static class Cs
     }
 
     /// <summary>Runs a call that has no result, and returns <c>CsError.Ok</c> unless it throws.</summary>
-    public static CsError Do(Action call) => Call(() =>
+    public static CsError CallVoid(Action call) => Call(() =>
     {
         call();
         return CsError.Ok;

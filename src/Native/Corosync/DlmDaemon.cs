@@ -24,7 +24,7 @@ internal static class DlmDaemon
     private static readonly ConcurrentDictionary<int, DlmPeer> Peers = [];
 
     // The fencing requests that are being repeated in the background. Used as a set: the values mean nothing.
-    private static readonly ConcurrentDictionary<AskDlmRecovery, bool> PendingEvictions = [];
+    private static readonly ConcurrentDictionary<AskDlmRecovery, bool> PendingFencingRequests = [];
 
     /// <summary>
     /// Refuses a <c>dlm_controld</c> that Ocf's agent did not start. Its settings would be unchecked, and it would hold
@@ -58,12 +58,12 @@ internal static class DlmDaemon
     public static void OnChange(string group, GroupMembers change, GroupMember? localMember)
     {
         if (!IsDlmControld || group != DaemonGroup) return;
-        foreach (var gone in change.Gone) RecordPeer(gone.Member, wins: false);
+        foreach (var gone in change.Gone) RecordPeer(gone.Member, winsTie: false);
         foreach (var member in change.Members)
         {
             // If two daemons want each other fenced after a split, the one with the lower node id wins the tie.
             var hasLowerId = member.Call.Node.Index < localMember?.Call.Node.Index;
-            RecordPeer(member, wins: hasLowerId);
+            RecordPeer(member, winsTie: hasLowerId);
         }
 
         // Exit if the variable cannot be set. With outdated incarnations, a fence helper would mistake an earlier
@@ -76,29 +76,30 @@ internal static class DlmDaemon
     /// Requests the fencing of a member with stale locks, on the daemon's behalf. The daemon asks only once and must
     /// not be blocked, so the request is repeated in the background until that incarnation has ended.
     /// </summary>
-    public static void Evict(CorosyncHandle handle, int id)
+    public static void RequestFencing(CorosyncHandle handle, int id)
     {
         if (!IsDlmControld) throw new CsException(CsError.NotSupported, "use 'ocf fence' or 'ocf node leave'");
         if (!Peers.TryGetValue(id, out var peer)) throw new CsException(CsError.NotExist, $"node {id} runs no DLM");
         var request = new AskDlmRecovery(peer.NodeNumber, peer.Incarnation, Fence: peer.Incarnation);
-        if (PendingEvictions.TryAdd(request, true))
-            _ = EvictAsync(new Cluster(handle.SocketPath), request, handle.Ended);
+        if (PendingFencingRequests.TryAdd(request, true))
+            _ = RepeatFencingRequestAsync(new Cluster(handle.SocketPath), request, handle.Ended);
     }
 
-    private static void RecordPeer(GroupMember member, bool wins)
+    private static void RecordPeer(GroupMember member, bool winsTie)
     {
         // Corosync numbers the nodes from 1.
         var id = member.Call.Node.Index + 1;
-        Peers[id] = new DlmPeer(id, Incarnation: member.Call.Life, wins);
+        Peers[id] = new DlmPeer(id, Incarnation: member.Call.Life, winsTie);
     }
 
-    private static async Task EvictAsync(Cluster cluster, AskDlmRecovery request, CancellationToken ended)
+    private static async Task RepeatFencingRequestAsync(
+        Cluster cluster, AskDlmRecovery request, CancellationToken connectionEnded)
     {
-        while (!ended.IsCancellationRequested)
+        while (!connectionEnded.IsCancellationRequested)
         {
             try
             {
-                var answer = await cluster.CallAsync<DlmRecoveryTold>(request, ended).ConfigureAwait(false);
+                var answer = await cluster.CallAsync<DlmRecoveryTold>(request, connectionEnded).ConfigureAwait(false);
                 var response = answer.Parts[0];
                 // Member is the peer's current incarnation, and Fence is the incarnation that is to be fenced.
                 var hasRestarted = response.Member > request.Fence;
@@ -112,6 +113,6 @@ internal static class DlmDaemon
             await Task.Delay(AskDlmRecovery.Interval).ConfigureAwait(false);
         }
 
-        PendingEvictions.TryRemove(request, out _);
+        PendingFencingRequests.TryRemove(request, out _);
     }
 }

@@ -10,7 +10,7 @@ internal static unsafe class HandleCalls<T> where T : CorosyncHandle
     /// <param name="handle">Receives the number of the new handle.</param>
     /// <param name="create">Creates the handle object, which connects.</param>
     /// <param name="start">Makes the first calls. If it throws, the connection is closed.</param>
-    public static CsError Initialize(long* handle, Func<T> create, Action<T>? start = null) => Cs.Do(() =>
+    public static CsError Initialize(long* handle, Func<T> create, Action<T>? start = null) => Cs.CallVoid(() =>
     {
         Arguments.RequireNotNull(handle);
         DlmDaemon.RequireAgent();
@@ -30,7 +30,7 @@ internal static unsafe class HandleCalls<T> where T : CorosyncHandle
         }
     });
 
-    public static CsError Close(long handle) => Cs.Do(() => Handles.Remove<T>(handle).Dispose());
+    public static CsError Close(long handle) => Cs.CallVoid(() => Handles.Remove<T>(handle).Dispose());
 
     public static CsError Dispatch(long handle, DispatchMode mode) =>
         Cs.Call(() => Handles.Get<T>(handle).Dispatch(mode));
@@ -41,7 +41,7 @@ internal static unsafe class HandleCalls<T> where T : CorosyncHandle
 
     public static CsError SetContext(long handle, nint context) => Do(handle, instance => instance.Context = context);
 
-    public static CsError Do(long handle, Action<T> call) => Cs.Do(() => call(Handles.Get<T>(handle)));
+    public static CsError Do(long handle, Action<T> call) => Cs.CallVoid(() => call(Handles.Get<T>(handle)));
 
     /// <summary>Reads a value from the handle, and stores it through the client's pointer.</summary>
     public static CsError Get<TValue>(long handle, TValue* result, Func<T, TValue> read) where TValue : unmanaged =>

@@ -30,20 +30,20 @@ internal sealed unsafe class DlmCompletion(DlmRequest request, bool readsValue)
     }
 
     /// <summary>Writes the result to every status block. A status of zero means that the lock was granted.</summary>
-    public void WriteResult(uint id, int status, LockTold? grant)
+    public void WriteResult(uint lockId, int status, LockTold? grant)
     {
         var flags = grant?.WasDemoted == true ? StatusBlock.Demoted : 0;
         if (status == 0 && grant is not null)
         {
             if (grant.Mode != request.Mode) flags |= StatusBlock.AlternativeMode;
-            if (request.Has(DlmFlags.ValueBlock) && grant.Value.IsStale) flags |= StatusBlock.ValueNotValid;
+            if (request.HasAny(DlmFlags.ValueBlock) && grant.Value.IsStale) flags |= StatusBlock.ValueNotValid;
             if (readsValue) CopyValue(grant.Value.Content.Bytes.Span, request.Block->Value);
         }
 
         foreach (var address in _statusBlocks)
         {
             var block = (StatusBlock*)address;
-            block->LockId = id;
+            block->LockId = lockId;
             block->Flags = (byte)flags;
             // Write the status last, because clients poll it.
             Volatile.Write(ref block->Status, status);

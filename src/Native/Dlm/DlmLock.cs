@@ -41,7 +41,7 @@ internal sealed unsafe class DlmLock
         // The modes are ordered by strength.
         var mayWrite = _lock.MayWriteValue(request.Mode);
         var isDownConversion = _lock.Grant is { } currentGrant && request.Mode < currentGrant.Mode;
-        var readsValue = request.Has(DlmFlags.ValueBlock) && !mayWrite && !isDownConversion;
+        var readsValue = request.HasAny(DlmFlags.ValueBlock) && !mayWrite && !isDownConversion;
         var completion = new DlmCompletion(request, readsValue)
         {
             // Ast is a C function pointer, and zero means that no routine is called.
@@ -53,7 +53,7 @@ internal sealed unsafe class DlmLock
             // A forced unlock reuses this completion, and posts the AST itself.
             if (!_isUnlocking) PostAst(completion, fault, successStatus: 0);
         });
-        if (request.Has(DlmFlags.Convert)) Convert(request, operation);
+        if (request.HasAny(DlmFlags.Convert)) Convert(request, operation);
         else _lock.Acquire(operation);
         _lastRequest = request;
         request.Block->LockId = _id;
@@ -66,18 +66,18 @@ internal sealed unsafe class DlmLock
     public DlmCompletion? Unlock(DlmRequest request)
     {
         // After the lockspace has failed, the unlock throws, but it still counts as giving up the lock.
-        if (_lockspace.Client.Failure is not null && !request.Has(DlmFlags.Cancel)) _lockspace.RemoveLock(_id);
+        if (_lockspace.Client.Failure is not null && !request.HasAny(DlmFlags.Cancel)) _lockspace.RemoveLock(_id);
         _lockspace.Client.ThrowIfFailed();
         if (_isUnlocking) throw new ErrnoException(Errno.EINPROGRESS, "the lock is being unlocked");
         if (_lock.IsEnding) throw new ErrnoException(Errno.ENOENT, "the lock was not granted");
-        if (request.Has(DlmFlags.Cancel))
+        if (request.HasAny(DlmFlags.Cancel))
         {
             _pendingCompletion?.AddOverlappingRequest(request);
             Cancel(Errno.ECANCELED);
             return _pendingCompletion;
         }
 
-        if (_lock.IsPending && !request.Has(DlmFlags.ForceUnlock))
+        if (_lock.IsPending && !request.HasAny(DlmFlags.ForceUnlock))
             throw new ErrnoException(Errno.EBUSY, "the lock waits; cancel its request, or force the unlock");
         // A forced unlock shares the completion of the request that it overtakes, so that the client gets one AST.
         var completion = _pendingCompletion ?? new DlmCompletion(request, readsValue: false)
@@ -110,7 +110,7 @@ internal sealed unsafe class DlmLock
         // After the lockspace has failed, the conversion throws, but one to NL still counts as giving up the lock.
         if (_lockspace.Client.Failure is not null && request.Mode == LockMode.Null)
             _lockspace.Guard.SetHeld(_id, isHeld: false);
-        if (request.Has(DlmFlags.QueueConversion) && _lock.IsAtLeastAsStrongAs(request.Mode))
+        if (request.HasAny(DlmFlags.QueueConversion) && _lock.IsAtLeastAsStrongAs(request.Mode))
             throw new ErrnoException(Errno.EINVAL, "QUECVT is for a conversion to a stronger mode");
         if (request.Owner != "" && request.Owner != _lock.Owner)
             throw new ErrnoException(Errno.ENOTSUP, "a conversion cannot change the xid");

@@ -58,7 +58,7 @@ internal sealed unsafe class DlmLockspace : IDisposable
         DlmCompletion completion;
         lock (Client.Gate)
         {
-            if (request.Has(DlmFlags.Convert))
+            if (request.HasAny(DlmFlags.Convert))
             {
                 completion = GetLock(request.Block->LockId).Request(request);
             }

@@ -54,10 +54,10 @@ internal sealed unsafe class DlmRequest(LockMode mode, StatusBlock* block, DlmFl
     /// <summary>
     /// Whether the call returns the result instead of running an AST. Adopting an orphan is always synchronous.
     /// </summary>
-    public bool IsSynchronous => Has(Wait | Orphan);
+    public bool IsSynchronous => HasAny(Wait | Orphan);
 
     /// <summary>Whether at least one of these flags is set.</summary>
-    public bool Has(DlmFlags candidates) => (flags & candidates) != 0;
+    public bool HasAny(DlmFlags candidates) => (flags & candidates) != 0;
 
     /// <summary>
     /// Validates a lock request. The node checks most of this too, but an invalid call must fail at once, without an
@@ -68,23 +68,23 @@ internal sealed unsafe class DlmRequest(LockMode mode, StatusBlock* block, DlmFl
         CheckBlockAndFlags(LockingFlags);
         RejectIf(!Enum.IsDefined(mode), "the mode is unknown");
         RejectIf(Ast == 0 && !IsSynchronous, "an asynchronous call needs an AST");
-        RejectIf(Has(DlmFlags.Convert) && Has(Expedite | Orphan), "EXPEDITE and ORPHAN are for new locks");
+        RejectIf(HasAny(DlmFlags.Convert) && HasAny(Expedite | Orphan), "EXPEDITE and ORPHAN are for new locks");
         RejectIf(
-            !Has(DlmFlags.Convert) && Has(QueueConversion | ConversionDeadlock | InvalidateValue),
+            !HasAny(DlmFlags.Convert) && HasAny(QueueConversion | ConversionDeadlock | InvalidateValue),
             "QUECVT, CONVDEADLK and IVVALBLK need CONVERT");
-        RejectIf(Has(NoQueue) && Has(ConversionDeadlock | Expedite), "NOQUEUE excludes CONVDEADLK and EXPEDITE");
-        RejectIf(Has(Expedite) && mode != LockMode.Null, "EXPEDITE is for mode NL");
-        RejectIf(Has(AlternativePr) && Has(AlternativeCw), "ALTPR excludes ALTCW");
+        RejectIf(HasAny(NoQueue) && HasAny(ConversionDeadlock | Expedite), "NOQUEUE excludes CONVDEADLK and EXPEDITE");
+        RejectIf(HasAny(Expedite) && mode != LockMode.Null, "EXPEDITE is for mode NL");
+        RejectIf(HasAny(AlternativePr) && HasAny(AlternativeCw), "ALTPR excludes ALTCW");
         var hasValidTimeout = TimeoutCentiseconds is <= MaxCentiseconds;
         RejectIf(
-            Has(DlmFlags.Timeout) && !hasValidTimeout,
+            HasAny(DlmFlags.Timeout) && !hasValidTimeout,
             "TIMEOUT needs dlm_ls_lockx with a timeout of at most 49 days");
     }
 
     public void CheckUnlock()
     {
         // A cancellation allows neither of the flags of a real unlock.
-        var operationFlags = Has(Cancel) ? Cancel : InvalidateValue | ForceUnlock;
+        var operationFlags = HasAny(Cancel) ? Cancel : InvalidateValue | ForceUnlock;
         CheckBlockAndFlags(Wait | ValueBlock | operationFlags);
     }
 
@@ -94,16 +94,16 @@ internal sealed unsafe class DlmRequest(LockMode mode, StatusBlock* block, DlmFl
     public LockOperation ToOperation(bool mayWrite, Action<ErrnoException?> completed) => new(completed)
     {
         Mode = mode,
-        Flags = FlagTranslations.Aggregate(LockFlags.None, (all, each) => Has(each.Given) ? all | each.Meant : all),
-        Value = mayWrite && Has(ValueBlock) ? new Payload(block->Value.ToArray()) : null,
+        Flags = FlagTranslations.Aggregate(LockFlags.None, (all, each) => HasAny(each.Given) ? all | each.Meant : all),
+        Value = mayWrite && HasAny(ValueBlock) ? new Payload(block->Value.ToArray()) : null,
         MaxWait = GetWaitLimit(),
     };
 
     /// <summary>Returns how long the request may wait in the queue. Zero means that it must not be queued.</summary>
     private TimeSpan GetWaitLimit()
     {
-        if (Has(NoQueue | Orphan)) return TimeSpan.Zero;
-        if (!Has(DlmFlags.Timeout)) return System.Threading.Timeout.InfiniteTimeSpan;
+        if (HasAny(NoQueue | Orphan)) return TimeSpan.Zero;
+        if (!HasAny(DlmFlags.Timeout)) return System.Threading.Timeout.InfiniteTimeSpan;
 
         // Wait at least a millisecond, because zero would mean that the request must not be queued.
         var milliseconds = 10 * (long)(TimeoutCentiseconds ?? 0);
@@ -113,8 +113,8 @@ internal sealed unsafe class DlmRequest(LockMode mode, StatusBlock* block, DlmFl
     private void CheckBlockAndFlags(DlmFlags allowed)
     {
         Arguments.RequireNotNull(block, "lksb");
-        RejectIf(Has(~allowed), "a flag does not apply to this call");
-        RejectIf(Has(ValueBlock) && block->Value.IsEmpty, "VALBLK needs sb_lvbptr");
+        RejectIf(HasAny(~allowed), "a flag does not apply to this call");
+        RejectIf(HasAny(ValueBlock) && block->Value.IsEmpty, "VALBLK needs sb_lvbptr");
     }
 
     private static void RejectIf(bool isInvalid, string message)

@@ -36,7 +36,8 @@ internal sealed class LostLockGuard(LockspaceClient client, TimeSpan grace) : ID
         if (text is null) return TimeSpan.FromMilliseconds(DefaultGraceMilliseconds);
         if (int.TryParse(text, CultureInfo.InvariantCulture, out var number) && number >= -1)
             return TimeSpan.FromMilliseconds(number);
-        throw new ErrnoException(Errno.EINVAL, Print($"{GraceVariable} is in milliseconds, or -1, not '{text}'"));
+        throw new ErrnoException(
+            Errno.EINVAL, PrintAndReturn($"{GraceVariable} is in milliseconds, or -1, not '{text}'"));
     }
 
     public bool IsHeld(uint id) => _heldLockIds.Contains(id);
@@ -106,8 +107,9 @@ internal sealed class LostLockGuard(LockspaceClient client, TimeSpan grace) : ID
         lock (client.Gate)
         {
             if (_heldLockIds.Count == 0) return;
-            Print($"ending {LockspaceClient.ClientLabel}, which has kept a lost lock for {grace.TotalMilliseconds} ms "
-                + $"({GraceVariable}): {failure.Message}");
+            PrintAndReturn(
+                $"ending {LockspaceClient.ClientLabel}, which has kept a lost lock for {grace.TotalMilliseconds} ms "
+                    + $"({GraceVariable}): {failure.Message}");
             // Use _exit(), because the handlers that exit() runs might flush data that the lock protects.
             Libc.Exit(ExitUnavailable);
         }
@@ -117,7 +119,7 @@ internal sealed class LostLockGuard(LockspaceClient client, TimeSpan grace) : ID
     /// Writes a message to standard error, and returns it. Avoids <c>Console</c>, which would install signal handlers
     /// and block on a full pipe.
     /// </summary>
-    private static string Print(string message)
+    private static string PrintAndReturn(string message)
     {
         Libc.WriteIfReady(StandardError, Encoding.UTF8.GetBytes($"libdlm: {message}\n"));
         return message;

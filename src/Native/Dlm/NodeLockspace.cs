@@ -90,7 +90,7 @@ internal sealed class NodeLockspace(Cluster cluster, LockspaceClient client)
             + " keeps this lockspace of libdlm until a call of dlm_release_lockspace";
         var request = new TakeLock(
             name, LockMode.Exclusive, TimeSpan.Zero, AnchorProgram, Owner: "", (uint)LockFlags.Persistent,
-            client.OpenCall);
+            client.OpeningCallNumber);
         while (true)
         {
             var response = await client.RequestAsync(request).ConfigureAwait(false);
@@ -106,7 +106,7 @@ internal sealed class NodeLockspace(Cluster cluster, LockspaceClient client)
 
     private async Task PurgeAsync(string node, string program)
     {
-        var response = await client.RequestAsync(new PurgeLocks(client.OpenCall, Name: "", node, program))
+        var response = await client.RequestAsync(new PurgeLocks(client.OpeningCallNumber, Name: "", node, program))
             .ConfigureAwait(false);
         if (LockFaults.FromResponse(response, node) is { } fault) throw fault;
     }

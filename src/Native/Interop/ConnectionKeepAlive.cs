@@ -31,9 +31,9 @@ internal static class ConnectionKeepAlive
     /// <summary>Sends both requests, with a membership watch as the call that stays open.</summary>
     public static async Task StartMembershipWatchAsync(Connection connection, CancellationToken cancellation)
     {
-        var call = WatchCall;
+        var callNumber = WatchCall;
         foreach (var request in CreateRequests(new WatchMembership()))
             // The watch gets the number WatchCall, and the second request gets the next number.
-            await connection.SendAsync(request, cancellation, call++);
+            await connection.SendAsync(request, cancellation, callNumber++);
     }
 }

@@ -31,12 +31,12 @@ internal static unsafe class ServiceArguments
     }
 
     /// <summary>Copies a struct whose first field is its own size, after checking that the size is right.</summary>
-    public static T ReadSizedStruct<T>(T* given, [CallerArgumentExpression(nameof(given))] string name = "")
+    public static T ReadSizedStruct<T>(T* source, [CallerArgumentExpression(nameof(source))] string name = "")
         where T : unmanaged
     {
-        Arguments.RequireNotNull(given, name);
-        Check(*(nuint*)given == (nuint)sizeof(T), $"set {name}->size to the struct's sizeof, which is {sizeof(T)}");
-        return *given;
+        Arguments.RequireNotNull(source, name);
+        Check(*(nuint*)source == (nuint)sizeof(T), $"set {name}->size to the struct's sizeof, which is {sizeof(T)}");
+        return *source;
     }
 
     public static string? ReadOptionalText(byte* text, [CallerArgumentExpression(nameof(text))] string name = "") =>

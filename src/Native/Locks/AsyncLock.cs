@@ -20,9 +20,9 @@ namespace Ocf.Native;
 /// </remarks>
 /// <param name="lockspace">The lockspace that the lock belongs to.</param>
 /// <param name="name">The name of the lock.</param>
-/// <param name="owner">The transaction, for deadlock detection; empty for none.</param>
+/// <param name="transaction">The transaction, for deadlock detection; empty for none.</param>
 /// <param name="onBlocking">Is called with the mode of a request that this lock blocks.</param>
-internal sealed class AsyncLock(LockspaceClient lockspace, string name, string owner, Action<LockMode> onBlocking)
+internal sealed class AsyncLock(LockspaceClient lockspace, string name, string transaction, Action<LockMode> onBlocking)
 {
     // The operation in progress, or null if there is none.
     private LockOperation? _pending;
@@ -40,7 +40,7 @@ internal sealed class AsyncLock(LockspaceClient lockspace, string name, string o
 
     public string Name => name;
 
-    public string Owner => owner;
+    public string Owner => transaction;
 
     /// <summary>
     /// The node's latest grant, with the mode, the fencing token and the value (a small block of data that the holders
@@ -71,7 +71,9 @@ internal sealed class AsyncLock(LockspaceClient lockspace, string name, string o
     public bool MayWriteValue(LockMode targetMode) =>
         Grant is { Mode: >= LockMode.ProtectedWrite } && IsAtLeastAsStrongAs(targetMode);
 
-    /// <summary>Whether the lock is held in a mode that excludes the requested mode, and is not being released.</summary>
+    /// <summary>
+    /// Whether the lock is held in a mode that excludes the requested mode, and is not being released.
+    /// </summary>
     public bool Blocks(LockMode requestedMode) => !IsEnding && Grant is { } grant && !grant.Mode.Allows(requestedMode);
 
     public void Acquire(LockOperation operation)
@@ -120,7 +122,7 @@ internal sealed class AsyncLock(LockspaceClient lockspace, string name, string o
         // The value is written by a conversion, so such a release takes two steps: convert, and then release.
         if (operation.ChangesValue)
             SendConversion(operation, response => SendRelease(LockFaults.FromResponse(response, name)));
-        else SendRelease(writeFault: null);
+        else SendRelease(valueWriteError: null);
     }
 
     /// <summary>Cancels the pending operation, which then fails with this error unless it is granted first.</summary>
@@ -177,7 +179,8 @@ internal sealed class AsyncLock(LockspaceClient lockspace, string name, string o
     private ulong SendAcquire(LockMode mode, TimeSpan timeout, LockFlags flags, Action<ClientTold> onResponse)
     {
         var request =
-            new TakeLock(name, mode, timeout, LockspaceClient.ClientLabel, owner, (uint)flags, lockspace.OpenCall);
+            new TakeLock(name, mode, timeout, LockspaceClient.ClientLabel, transaction, (uint)flags,
+                lockspace.OpeningCallNumber);
         return lockspace.Channel.SendRequest(request, response =>
         {
             // The node also uses this call to notify the holder that another request wants the lock.
@@ -224,11 +227,11 @@ internal sealed class AsyncLock(LockspaceClient lockspace, string name, string o
             .SendRequest(new ConvertLock(_acquireCall, operation.Mode, timeout, operation.Value, flags), onResponse);
     }
 
-    private void SendRelease(ErrnoException? writeFault)
+    private void SendRelease(ErrnoException? valueWriteError)
     {
         // If the write failed, abandon the lock, because a clean release would let the next holder trust the old value.
-        if (writeFault is not null) lockspace.Channel.Abandon(_acquireCall);
-        lockspace.Channel.SendRequest(new ReleaseLock(_acquireCall, ReleaseScope.All), _ => EndLock(writeFault));
+        if (valueWriteError is not null) lockspace.Channel.Abandon(_acquireCall);
+        lockspace.Channel.SendRequest(new ReleaseLock(_acquireCall, ReleaseScope.All), _ => EndLock(valueWriteError));
     }
 
     private void OnResponse(LockOperation operation, ClientTold response)

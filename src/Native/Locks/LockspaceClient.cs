@@ -53,7 +53,7 @@ internal sealed class LockspaceClient : IDisposable
     /// The call number of the request that opened the lockspace. The lockspace stays open as long as that call does.
     /// Zero for the default lockspace.
     /// </summary>
-    public ulong OpenCall { get; private set; }
+    public ulong OpeningCallNumber { get; private set; }
 
     /// <summary>The error that failed this handle, or null while it works.</summary>
     public ErrnoException? Failure { get; private set; }
@@ -142,10 +142,10 @@ internal sealed class LockspaceClient : IDisposable
         lock (Gate)
         {
             AbandonLocks();
-            Channel.Abandon(OpenCall);
+            Channel.Abandon(OpeningCallNumber);
             // Everything is abandoned already, so this request only serves as a barrier. Its answer confirms that the
             // nodes that grant the locks have seen them abandoned, so the client's next attempt finds them free.
-            confirmed = RequestAsync(new ReleaseLock(OpenCall, ReleaseScope.Alone));
+            confirmed = RequestAsync(new ReleaseLock(OpeningCallNumber, ReleaseScope.Alone));
         }
 
         await confirmed.WaitAsync(AnswerTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -166,7 +166,7 @@ internal sealed class LockspaceClient : IDisposable
         // A restricted lockspace can be opened only as an administrator, so try that next.
         if (rules is null && !asAdministrator && response.Answer is LockTold { Outcome: LockOutcome.Forbidden })
             return await OpenAsync(rules: null, asAdministrator: true).ConfigureAwait(false);
-        OpenCall = response.Call;
+        OpeningCallNumber = response.Call;
         return LockFaults.FromResponse(response, Name);
     }
 

@@ -18,10 +18,10 @@ internal sealed class CorosyncViewReader : CorosyncConnection
 {
     /// <summary><c>QUORUM_MODEL_V1</c>, which adds the callback for the node list.</summary>
     private const int QuorumModel = 1;
-    private const int Capacity = 1024;
+    private const int MaxUnreadViews = 1024;
     private const uint TrackCurrentAndChanges = 3;
 
-    private readonly Channel<NodeView> _views = Channel.CreateBounded<NodeView>(Capacity);
+    private readonly Channel<NodeView> _views = Channel.CreateBounded<NodeView>(MaxUnreadViews);
     private (Ring Ring, uint Quorate) _lastReported;
 
     // The nodes that have left since the last reported ring. Any of them that is in the next ring has rejoined.
@@ -32,19 +32,19 @@ internal sealed class CorosyncViewReader : CorosyncConnection
 
     public static async IAsyncEnumerable<NodeView> ReadAsync([EnumeratorCancellation] CancellationToken cancellation)
     {
-        using var done = new CancellationTokenSource();
-        var source = new CorosyncViewReader();
-        source.Start(done.Token);
+        using var stopSource = new CancellationTokenSource();
+        var reader = new CorosyncViewReader();
+        reader.Start(stopSource.Token);
         try
         {
-            await source.RetryAsync(source.StartTracking, cancellation);
-            await foreach (var view in source._views.Reader.ReadAllAsync(cancellation)) yield return view;
+            await reader.RetryAsync(reader.StartTracking, cancellation);
+            await foreach (var view in reader._views.Reader.ReadAllAsync(cancellation)) yield return view;
             // The channel closes when the connection ends. Awaiting Ended then throws the reason for that end.
-            await source.Ended.WaitAsync(cancellation);
+            await reader.Ended.WaitAsync(cancellation);
         }
         finally
         {
-            done.Cancel();
+            stopSource.Cancel();
         }
     }
 
@@ -94,7 +94,7 @@ internal sealed class CorosyncViewReader : CorosyncConnection
         }
         _lastReported = (ring, quorate);
         if (!_views.Writer.TryWrite(view))
-            _views.Writer.TryComplete(new ErrnoException(Errno.ENOBUFS, $"{Capacity} views were left unread"));
+            _views.Writer.TryComplete(new ErrnoException(Errno.ENOBUFS, $"{MaxUnreadViews} views were left unread"));
     }
 
     private int StartTracking() => _quorumType > 0

@@ -23,20 +23,21 @@ internal sealed class OcfStack(Cluster cluster) : IClusterStack
     public async IAsyncEnumerable<NodeView> WatchAsync([EnumeratorCancellation] CancellationToken cancellation)
     {
         // The Corosync-style id of each node, by its name.
-        var ids = new Dictionary<string, uint>();
-        IReadOnlyList<MemberTold> previous = [];
+        var nodeIds = new Dictionary<string, uint>();
+        IReadOnlyList<MemberTold> previousMembers = [];
         await foreach (var view in ReadMembershipAsync(cancellation))
         {
             // Reread the ids after a join, because the node may be new, or have been added again under another number.
-            var hasNewMember = view.Members.ExceptBy(previous.Select(old => old.Name), each => each.Name).Any();
-            if (ids.Count == 0 || hasNewMember)
+            var hasNewMember = view.Members.ExceptBy(previousMembers.Select(old => old.Name), each => each.Name).Any();
+            if (nodeIds.Count == 0 || hasNewMember)
                 foreach (var node in (await cluster.GetStatusAsync(StatusTimeout, explain: null, cancellation)).Nodes)
-                    ids[node.Name] = ToNodeId(node.Number);
-            previous = view.Members;
+                    nodeIds[node.Name] = ToNodeId(node.Number);
+            previousMembers = view.Members;
             var founderId = ToNodeId(ViewId.FromPacked(view.View).Founder.Index);
             yield return new NodeView(
-                view.View, founderId, ids[view.Node], view.IsQuorate,
-                [.. view.Members.Select(member => new ViewNode(ids[member.Name], member.Name, member.Incarnation))]);
+                view.View, founderId, nodeIds[view.Node], view.IsQuorate,
+                [.. view.Members
+                    .Select(member => new ViewNode(nodeIds[member.Name], member.Name, member.Incarnation))]);
         }
     }
 

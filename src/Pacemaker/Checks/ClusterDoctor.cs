@@ -77,7 +77,7 @@ public static class ClusterDoctor
             corosync is { } corosyncSource ? new CorosyncFile(corosyncSource.Name, corosyncSource.Text) : null;
         var files = new ClusterFiles(root, corosyncFile, tools);
         var model = new ClusterModel(input) { Tools = tools, NodeAddresses = [.. files.Corosync?.NodeAddresses ?? []] };
-        var locator = new CibPlaces(files, input);
+        var locator = new MistakeLocator(files, input);
         return
         [
             .. from check in Checks

@@ -23,7 +23,7 @@ internal static class CrmAttributes
     {
         if (words.TakePair("description") is { } description)
         {
-            description.SetOn(parent);
+            description.SetAsAttributeOn(parent);
             return true;
         }
 
@@ -34,7 +34,7 @@ internal static class CrmAttributes
             "utilization" => "utilization",
             _ => "instance_attributes",
         };
-        parent.Add(words.ParseSetContent(keyword.Element(setName)));
+        parent.Add(words.ParseSetContent(keyword.CreateElement(setName)));
         return true;
     }
 
@@ -57,7 +57,8 @@ internal static class CrmAttributes
         return set;
     }
 
-    private static bool IsListItem(CibWord word) => !word.Is(Keywords) && !word.IsLabel && word.Text is not ['=', ..];
+    private static bool IsListItem(CibWord word) =>
+        !word.IsKeyword(Keywords) && !word.IsLabel && word.Text is not ['=', ..];
 
     /// <summary>
     /// Converts <c>NAME=VALUE</c> to an <c>nvpair</c>. Also accepts <c>$ID:NAME=VALUE</c>, which gives the pair an id,
@@ -70,9 +71,9 @@ internal static class CrmAttributes
         return word.Text switch
         {
             ['@', ..] when value is null =>
-                word.Element("nvpair", ("id-ref", parts[0]), ("name", parts.ElementAtOrDefault(1))),
-            ['$', ..] => word.Element("nvpair", ("id", parts[0]), ("name", parts[^1]), ("value", value)),
-            _ => word.Element("nvpair", ("name", word.Name), ("value", value)),
+                word.CreateElement("nvpair", ("id-ref", parts[0]), ("name", parts.ElementAtOrDefault(1))),
+            ['$', ..] => word.CreateElement("nvpair", ("id", parts[0]), ("name", parts[^1]), ("value", value)),
+            _ => word.CreateElement("nvpair", ("name", word.Name), ("value", value)),
         };
     }
 }

@@ -36,7 +36,7 @@ internal static partial class CrmConstraints
         if (words.TakeKeyword("{") is not null)
         {
             AddSets(location, ReadResourceWords(words, location), "role");
-            if (words.TakeKeyword("}") is null) throw words.Expected("'}'");
+            if (words.TakeKeyword("}") is null) throw words.CreateSyntaxFault("'}'");
         }
         else if (words.TakeIf(word => word.Text is ['/', _, .., '/']) is { } pattern)
         {
@@ -52,15 +52,16 @@ internal static partial class CrmConstraints
         words.ParseOptions(location, "role", "resource-discovery");
         if (words.TakeScore() is { } score)
             location.Add(new XAttribute("score", score), new XAttribute("node", words.TakeName("a node").Text));
-        else if (words.Next?.Is("rule") == true) words.ParseRules(location);
-        else throw words.Expected("'rule', or a score such as 100: or -inf:");
+        else if (words.Next?.IsKeyword("rule") == true) words.ParseRules(location);
+        else throw words.CreateSyntaxFault("'rule', or a score such as 100: or -inf:");
         return words.ParseOptions(location, "role", "resource-discovery");
     }
 
     public static XElement ParseColocation(CibStatement words)
     {
         var colocation = words.BeginElement("rsc_colocation");
-        colocation.SetAttributeValue("score", words.TakeScore() ?? throw words.Expected("a score such as inf:"));
+        colocation.SetAttributeValue(
+            "score", words.TakeScore() ?? throw words.CreateSyntaxFault("a score such as inf:"));
         return ParseResources(words, colocation, "role", "rsc", "with-rsc");
     }
 
@@ -89,7 +90,8 @@ internal static partial class CrmConstraints
     public static XElement ParseTicket(CibStatement words)
     {
         var ticket = words.BeginElement("rsc_ticket");
-        ticket.SetAttributeValue("ticket", words.TakeLabel()?.Name ?? throw words.Expected("a ticket and a colon"));
+        ticket.SetAttributeValue(
+            "ticket", words.TakeLabel()?.Name ?? throw words.CreateSyntaxFault("a ticket and a colon"));
         return ParseResources(words, ticket, "role", "rsc");
     }
 
@@ -102,9 +104,9 @@ internal static partial class CrmConstraints
         CibStatement words, XElement constraint, string qualifier, params string[] resourceAttributes)
     {
         var resourceWords = ReadResourceWords(words, constraint);
-        if (resourceWords.Count < resourceAttributes.Length) throw words.Expected("a resource");
+        if (resourceWords.Count < resourceAttributes.Length) throw words.CreateSyntaxFault("a resource");
         var usesSets = resourceWords.Count > resourceAttributes.Length
-            || resourceWords.Any(word => word.IsPair || word.Is("(", "[", ")", "]", SetMark));
+            || resourceWords.Any(word => word.IsPair || word.IsKeyword("(", "[", ")", "]", SetMark));
         if (usesSets)
         {
             AddSets(constraint, resourceWords, qualifier);
@@ -128,12 +130,12 @@ internal static partial class CrmConstraints
     private static List<CibWord> ReadResourceWords(CibStatement words, XElement constraint)
     {
         var resourceWords = new List<CibWord>();
-        while (words.TakeIf(word => !word.Is("}")) is { } word)
+        while (words.TakeIf(word => !word.IsKeyword("}")) is { } word)
         {
             var isConstraintOption = word is { IsPair: true, Name: not ("sequential" or "require-all") };
             if (isConstraintOption)
             {
-                word.SetOn(constraint);
+                word.SetAsAttributeOn(constraint);
                 continue;
             }
 
@@ -156,10 +158,10 @@ internal static partial class CrmConstraints
         var openBracket = default(CibWord);
         // The set that is being filled, or null if the next resource begins a new one.
         var set = default(XElement);
-        foreach (var word in resourceWords.Where(each => !each.Is(SetMark)))
+        foreach (var word in resourceWords.Where(each => !each.IsKeyword(SetMark)))
         {
             var isMatchingClosingBracket = (openBracket?.Text, word.Text) is ("(", ")") or ("[", "]");
-            if (word.Is("(", "[") && openBracket is null)
+            if (word.IsKeyword("(", "[") && openBracket is null)
             {
                 openBracket = word;
                 set = null;
@@ -175,25 +177,25 @@ internal static partial class CrmConstraints
                 // Both options of a set default to true, so that value is omitted.
                 set.SetAttributeValue(word.Name, word.Value == "true" ? null : word.Value);
             }
-            else if (word.IsPair || word.Is("(", "[", ")", "]"))
-                throw word.Fault($"expected a resource, not {word.DisplayText}");
+            else if (word.IsPair || word.IsKeyword("(", "[", ")", "]"))
+                throw word.CreateFault($"expected a resource, not {word.DisplayText}");
             else
             {
                 var (id, roleOrAction) = SplitQualifier(word, qualifier);
                 // All resources of a set have the same role or action, so a different one begins a new set.
                 if (set is null || set.Attribute(qualifier)?.Value != roleOrAction)
                 {
-                    set = word.Element(
+                    set = word.CreateElement(
                         "resource_set", (qualifier, roleOrAction), ("sequential", openBracket is null ? null : "false"),
                         ("require-all", openBracket?.Text == "[" ? "false" : null));
                     constraint.Add(set);
                 }
 
-                set.Add(word.Element("resource_ref", ("id", id)));
+                set.Add(word.CreateElement("resource_ref", ("id", id)));
             }
         }
 
-        if (openBracket is not null) throw openBracket.Fault("this bracket is not closed");
+        if (openBracket is not null) throw openBracket.CreateFault("this bracket is not closed");
     }
 
     /// <summary>Splits <c>ID[:ROLE]</c> or <c>ID[:ACTION]</c> into its parts.</summary>
@@ -204,7 +206,7 @@ internal static partial class CrmConstraints
 
     private static string RequireOneOf(string[] allowed, string text, CibWord word) =>
         allowed.FirstOrDefault(each => each.Equals(text, StringComparison.OrdinalIgnoreCase))
-        ?? throw word.Fault($"expected one of {string.Join(", ", allowed)} in {word.DisplayText}");
+        ?? throw word.CreateFault($"expected one of {string.Join(", ", allowed)} in {word.DisplayText}");
 
     /// <summary>
     /// Splits a word such as <c>(a</c> into brackets and names, because a bracket needs no blank around it. The set

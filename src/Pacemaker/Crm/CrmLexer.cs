@@ -11,7 +11,7 @@ namespace Ocf.Pacemaker;
 /// <param name="firstLineNumber">The line number at which the text begins in its file.</param>
 internal sealed partial class CrmLexer(string text, int firstLineNumber = 1)
 {
-    private readonly string[] _lines = PastedText.Lines(text);
+    private readonly string[] _lines = PastedText.SplitLines(text);
 
     // The reading position: the index of the current line, and the index of the next character in that line.
     private int _lineIndex;
@@ -48,7 +48,7 @@ internal sealed partial class CrmLexer(string text, int firstLineNumber = 1)
         }
 
         if (words.Count == 0) yield break;
-        if (isContinued) throw words[^1].Fault("the text ends with a backslash, so its end is missing");
+        if (isContinued) throw words[^1].CreateFault("the text ends with a backslash, so its end is missing");
         yield return new CibStatement(words);
     }
 

@@ -7,8 +7,8 @@ namespace Ocf.Pacemaker;
 /// containers, assigns ids and resolves <c>id-ref</c> attributes.
 /// </summary>
 /// <remarks>
-/// A "pair" is an <c>nvpair</c> element, and a "set" is an element that contains pairs. <c>CibWord.SourceOf</c> returns
-/// the word of the text from which an element was parsed, so that errors can give its position.
+/// A "pair" is an <c>nvpair</c> element, and a "set" is an element that contains pairs. <c>CibWord.FindSourceWord</c>
+/// returns the word of the text from which an element was parsed, so that errors can give its position.
 /// </remarks>
 internal static class CrmLinker
 {
@@ -47,18 +47,19 @@ internal static class CrmLinker
         resources.RemoveNodes();
         foreach (var reference in references)
         {
-            var word = CibWord.SourceOf(reference);
+            var word = CibWord.FindSourceWord(reference);
             var id = GetId(reference);
             var containerKind = reference.Parent?.Name.LocalName;
-            var member = byId[id].FirstOrDefault() ?? throw word.Fault($"no statement defines the resource '{id}'");
+            var member =
+                byId[id].FirstOrDefault() ?? throw word.CreateFault($"no statement defines the resource '{id}'");
             if (member.Parent is { } currentContainer)
-                throw word.Fault($"'{id}' is part of '{GetId(currentContainer)}' already");
+                throw word.CreateFault($"'{id}' is part of '{GetId(currentContainer)}' already");
             // Any container may hold a primitive, and a clone (formerly "master") may also hold a group.
             var memberKind = $"{member.Name}";
             var isPrimitiveInContainer = memberKind == "primitive" && containerKind != "primitive";
             var isGroupInClone = memberKind == "group" && containerKind is "clone" or "master";
             var isAllowed = isPrimitiveInContainer || isGroupInClone;
-            if (!isAllowed) throw word.Fault($"a {containerKind} cannot contain the {member.Name} '{id}'");
+            if (!isAllowed) throw word.CreateFault($"a {containerKind} cannot contain the {member.Name} '{id}'");
             reference.ReplaceWith(member);
         }
 
@@ -87,7 +88,7 @@ internal static class CrmLinker
         levels[0].AddBeforeSelf(
             from node in nodes
             from level in levels
-            select CibWord.SourceOf(level).Element(
+            select CibWord.FindSourceWord(level).CreateElement(
                 "fencing-level", ("target", node.Value), ("index", level.Attribute("index")?.Value),
                 ("devices", level.Attribute("devices")?.Value)));
         levels.Remove();
@@ -131,15 +132,16 @@ internal static class CrmLinker
         foreach (var element in configuration.Descendants())
         {
             if (element.Attribute("id-ref") is not { Value: var id } reference) continue;
-            var word = CibWord.SourceOf(element);
-            if (element.HasElements) throw word.Fault("a reference cannot have content of its own; remove one of them");
+            var word = CibWord.FindSourceWord(element);
+            if (element.HasElements)
+                throw word.CreateFault("a reference cannot have content of its own; remove one of them");
             var elementsWithId = byId[id];
             var uniquePairWithName = byName[id].Count() == 1 ? byName[id] : [];
             var candidates = elementsWithId.Concat(elementsWithId.Elements()).Concat(uniquePairWithName);
             // The target must be of the same kind as the referring element, and must not be a reference itself.
             var target =
                 candidates.FirstOrDefault(each => each.Name == element.Name && each.Attribute("id-ref") is null)
-                    ?? throw word.Fault(
+                    ?? throw word.CreateFault(
                         $"the text does not define '{id}'; use the output of 'cibadmin --query' instead");
             if (GetId(target) == "") target.SetAttributeValue("id", $"{id}-{target.Name}");
 
@@ -152,7 +154,7 @@ internal static class CrmLinker
             element.SetAttributeValue("value", target.Attribute("value")?.Value);
             copiedLength += target.Attribute("value")?.Value.Length ?? 0;
             if (copiedLength > CibText.MaxLength)
-                throw word.Fault("the references of the text expand to more than 4 MiB");
+                throw word.CreateFault("the references of the text expand to more than 4 MiB");
         }
     }
 }

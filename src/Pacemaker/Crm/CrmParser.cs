@@ -18,19 +18,19 @@ internal sealed class CrmParser
     /// <summary>Parses one statement and applies it to <see cref="Configuration"/>.</summary>
     /// <param name="mayRedefine">Whether the statement replaces an earlier one with the same id.</param>
     /// <exception cref="CibFault">The statement has a mistake.</exception>
-    public void Apply(CibStatement words, bool mayRedefine = false)
+    public void Apply(CibStatement statement, bool mayRedefine = false)
     {
-        switch (words.Keyword.Text)
+        switch (statement.Keyword.Text)
         {
             case "monitor":
-                CrmResources.ApplyMonitor(words, FindResource);
+                CrmResources.ApplyMonitor(statement, FindResource);
                 break;
             case "modgroup":
-                CrmResources.ApplyModgroup(words, FindResource);
+                CrmResources.ApplyModgroup(statement, FindResource);
                 break;
             default:
-                var elements = ParseElements(words).ToList();
-                words.RequireEnd();
+                var elements = ParseElements(statement).ToList();
+                statement.RequireEnd();
                 foreach (var (section, element) in elements) AddToSection(section, element, mayRedefine);
                 break;
         }
@@ -39,17 +39,17 @@ internal sealed class CrmParser
     private XElement? FindResource(string id) => _elementsById.GetValueOrDefault(("resources", id));
 
     /// <summary>Parses a statement into the elements that it defines, each with the name of its CIB section.</summary>
-    private static IEnumerable<(string Section, XElement Element)> ParseElements(CibStatement words)
+    private static IEnumerable<(string Section, XElement Element)> ParseElements(CibStatement statement)
     {
-        if (words.Keyword.Text == "fencing_topology")
-            return CrmSettings.ParseFencingLevels(words).Select(level => ("fencing-topology", level));
-        if (words.Keyword.Text is "rsc_defaults" or "op_defaults")
+        if (statement.Keyword.Text == "fencing_topology")
+            return CrmSettings.ParseFencingLevels(statement).Select(level => ("fencing-topology", level));
+        if (statement.Keyword.Text is "rsc_defaults" or "op_defaults")
         {
-            var id = words.Keyword.Is("op_defaults") ? "op-options" : "rsc-options";
-            return [(words.Keyword.Text, CrmSettings.ParseOptionSet(words, "meta_attributes", id))];
+            var id = statement.Keyword.IsKeyword("op_defaults") ? "op-options" : "rsc-options";
+            return [(statement.Keyword.Text, CrmSettings.ParseOptionSet(statement, "meta_attributes", id))];
         }
 
-        var element = ParseElement(words);
+        var element = ParseElement(statement);
         if (GetSectionName(element) is { } section) return [(section, element)];
         // An xml statement may hold a whole section. Its children are then added one by one.
         var content = element.Elements().ToList();
@@ -57,27 +57,27 @@ internal sealed class CrmParser
         return content.Select(inner => (element.Name.LocalName, inner));
     }
 
-    private static XElement ParseElement(CibStatement words) => words.Keyword.Text switch
+    private static XElement ParseElement(CibStatement statement) => statement.Keyword.Text switch
     {
-        "node" => CrmSettings.ParseNode(words),
-        "primitive" => CrmResources.ParsePrimitive(words, "primitive"),
-        "rsc_template" => CrmResources.ParsePrimitive(words, "template"),
-        "group" or "clone" => CrmResources.ParseContainer(words, words.Keyword.Text),
-        "ms" or "master" => CrmResources.ParseContainer(words, "master"),
-        "bundle" => CrmResources.ParseBundle(words),
-        "location" => CrmConstraints.ParseLocation(words),
-        "colocation" or "collocation" => CrmConstraints.ParseColocation(words),
-        "order" => CrmConstraints.ParseOrder(words),
-        "rsc_ticket" => CrmConstraints.ParseTicket(words),
-        "property" => CrmSettings.ParseOptionSet(words, "cluster_property_set", "cib-bootstrap-options"),
-        "tag" => CrmSettings.ParseTag(words),
-        "alert" => CrmSettings.ParseAlert(words),
-        "role" => CrmSettings.ParseAcl(words, "acl_role"),
-        "user" or "acl_target" => CrmSettings.ParseAcl(words, "acl_target"),
-        "acl_group" => CrmSettings.ParseAcl(words, "acl_group"),
-        "xml" => ParseXml(words),
-        _ => throw words.Keyword.Fault(
-            $"{words.Keyword.DisplayText} begins no statement of 'crm configure show'; remove the line, or "
+        "node" => CrmSettings.ParseNode(statement),
+        "primitive" => CrmResources.ParsePrimitive(statement, "primitive"),
+        "rsc_template" => CrmResources.ParsePrimitive(statement, "template"),
+        "group" or "clone" => CrmResources.ParseContainer(statement, statement.Keyword.Text),
+        "ms" or "master" => CrmResources.ParseContainer(statement, "master"),
+        "bundle" => CrmResources.ParseBundle(statement),
+        "location" => CrmConstraints.ParseLocation(statement),
+        "colocation" or "collocation" => CrmConstraints.ParseColocation(statement),
+        "order" => CrmConstraints.ParseOrder(statement),
+        "rsc_ticket" => CrmConstraints.ParseTicket(statement),
+        "property" => CrmSettings.ParseOptionSet(statement, "cluster_property_set", "cib-bootstrap-options"),
+        "tag" => CrmSettings.ParseTag(statement),
+        "alert" => CrmSettings.ParseAlert(statement),
+        "role" => CrmSettings.ParseAcl(statement, "acl_role"),
+        "user" or "acl_target" => CrmSettings.ParseAcl(statement, "acl_target"),
+        "acl_group" => CrmSettings.ParseAcl(statement, "acl_group"),
+        "xml" => ParseXml(statement),
+        _ => throw statement.Keyword.CreateFault(
+            $"{statement.Keyword.DisplayText} begins no statement of 'crm configure show'; remove the line, or "
             + $"end the line "
             + "before it with a backslash"),
     };
@@ -95,18 +95,18 @@ internal sealed class CrmParser
         "alert" => "alerts",
         "acl_role" or "acl_target" or "acl_group" or "acl_user" => "acls",
         "resources" or "constraints" or "fencing-topology" or "rsc_defaults" or "op_defaults" => null,
-        var other => throw CibWord.SourceOf(element).Fault(
+        var other => throw CibWord.FindSourceWord(element).CreateFault(
             $"the text does not say where <{other}> belongs; use the output of 'cibadmin --query' instead"),
     };
 
     /// <summary>
     /// Parses an <c>xml</c> statement, which the crm shell prints for anything that its syntax cannot express.
     /// </summary>
-    private static XElement ParseXml(CibStatement words)
+    private static XElement ParseXml(CibStatement statement)
     {
         // The lexer returns each line of an xml statement as one word.
-        var lines = new List<CibWord> { words.Take("an XML element") };
-        while (words.TakeIf(_ => true) is { } line) lines.Add(line);
+        var lines = new List<CibWord> { statement.Take("an XML element") };
+        while (statement.TakeIf(_ => true) is { } line) lines.Add(line);
         var text = string.Join('\n', lines.Select(line => line.Text));
         try
         {
@@ -116,9 +116,9 @@ internal sealed class CrmParser
                 while (validatingReader.Read())
                 {
                     if (validatingReader.Depth > MaxXmlDepth)
-                        throw lines[0].Fault($"this XML is nested deeper than {MaxXmlDepth} levels");
+                        throw lines[0].CreateFault($"this XML is nested deeper than {MaxXmlDepth} levels");
                     if (validatingReader.NodeType is not (XmlNodeType.Element or XmlNodeType.EndElement))
-                        throw lines[0].Fault("this XML has text between its elements; remove it");
+                        throw lines[0].CreateFault("this XML has text between its elements; remove it");
                 }
             }
 
@@ -131,7 +131,8 @@ internal sealed class CrmParser
         }
         catch (XmlException fault)
         {
-            throw lines[Math.Clamp(fault.LineNumber, 1, lines.Count) - 1].Fault($"this is not XML: {fault.Message}");
+            throw lines[Math.Clamp(fault.LineNumber, 1, lines.Count) - 1]
+                .CreateFault($"this is not XML: {fault.Message}");
         }
 
         XmlReader OpenReader() => XmlReader.Create(
@@ -144,12 +145,12 @@ internal sealed class CrmParser
     /// </summary>
     private void AddToSection(string sectionName, XElement element, bool mayRedefine)
     {
-        var word = CibWord.SourceOf(element);
+        var sourceWord = CibWord.FindSourceWord(element);
         var section = _configuration.Element(sectionName);
         if (section is null)
         {
             // The new XML element remembers the source word, for error messages.
-            section = word.Element(sectionName);
+            section = sourceWord.CreateElement(sectionName);
             _configuration.Add(section);
         }
 
@@ -171,7 +172,8 @@ internal sealed class CrmParser
             existing.ReplaceWith(element);
             _elementsById[(sectionName, id)] = element;
         }
-        else throw word.Fault($"'{id}' is defined twice, first in line {CibWord.SourceOf(existing).Line}");
+        else throw sourceWord.CreateFault(
+            $"'{id}' is defined twice, first in line {CibWord.FindSourceWord(existing).Line}");
     }
 
     /// <summary>

@@ -28,17 +28,17 @@ internal static class CrmResources
     public static XElement ParsePrimitive(CibStatement words, string kind)
     {
         var primitive = words.BeginElement(kind);
-        if (words.Next?.Is(CrmAttributes.Keywords) == true) throw words.Expected("an agent");
+        if (words.Next?.IsKeyword(CrmAttributes.Keywords) == true) throw words.CreateSyntaxFault("an agent");
         SetAgent(primitive, words.TakeName("an agent"));
         words.ParseOptions(primitive, "description");
         // The keyword 'params' may be omitted before the first list.
         if (words.Next is { IsPair: true } first)
-            primitive.Add(words.ParseSetContent(first.Element("instance_attributes")));
+            primitive.Add(words.ParseSetContent(first.CreateElement("instance_attributes")));
         while (true)
         {
             words.ParseLists(primitive, "params", "meta", "utilization");
             if (words.TakeKeyword("op", "operations") is not { } keyword) return primitive;
-            if (keyword.Is("op")) GetOrAddOperations(primitive, keyword).Add(ParseOperation(keyword, words));
+            if (keyword.IsKeyword("op")) GetOrAddOperations(primitive, keyword).Add(ParseOperation(keyword, words));
             else words.ParseOptions(GetOrAddOperations(primitive, keyword), "$id", "$id-ref");
         }
     }
@@ -49,7 +49,8 @@ internal static class CrmResources
         var container = words.BeginElement(kind);
         container.Add(ParseMemberReference(words));
         // Only a group has more than one member.
-        while (kind == "group" && words.Next is { IsPair: false } next && !next.Is("meta", "params", "utilization"))
+        while (kind == "group" && words.Next is { IsPair: false } next
+            && !next.IsKeyword("meta", "params", "utilization"))
             container.Add(ParseMemberReference(words));
         return words.ParseLists(container, "meta", "params", "utilization");
     }
@@ -64,9 +65,10 @@ internal static class CrmResources
             if (words.TakeKeyword("primitive") is not null) bundle.Add(ParseMemberReference(words));
             else if (words.TakeKeyword("docker", "podman", "rkt", "network", "storage") is { } keyword)
             {
-                var settings = words.ParseOptions(keyword.Element(keyword.Text));
-                while (words.TakeKeyword(keyword.Is("network") ? "port-mapping" : "storage-mapping") is { } mapping)
-                    settings.Add(words.ParseOptions(mapping.Element(mapping.Text)));
+                var settings = words.ParseOptions(keyword.CreateElement(keyword.Text));
+                while (words.TakeKeyword(keyword.IsKeyword("network") ? "port-mapping" : "storage-mapping")
+                    is { } mapping)
+                    settings.Add(words.ParseOptions(mapping.CreateElement(mapping.Text)));
                 bundle.Add(settings);
             }
             else return bundle;
@@ -81,8 +83,8 @@ internal static class CrmResources
         var intervalAndTimeout = words.TakeName("an interval").Text.Split(':', 2);
         words.RequireEnd();
         if (findResource(resourceAndRole[0]) is not { Name.LocalName: "primitive" } primitive)
-            throw resourceWord.Fault($"no primitive {resourceWord.DisplayText} is defined before this line");
-        GetOrAddOperations(primitive, resourceWord).Add(resourceWord.Element(
+            throw resourceWord.CreateFault($"no primitive {resourceWord.DisplayText} is defined before this line");
+        GetOrAddOperations(primitive, resourceWord).Add(resourceWord.CreateElement(
             "op", ("name", "monitor"), ("role", resourceAndRole.ElementAtOrDefault(1)),
             ("interval", intervalAndTimeout[0]),
             ("timeout", intervalAndTimeout.ElementAtOrDefault(1))));
@@ -95,30 +97,30 @@ internal static class CrmResources
     public static void ApplyModgroup(CibStatement words, Func<string, XElement?> findResource)
     {
         var groupName = words.TakeName("a group");
-        var isAddition = words.Require("add", "remove").Is("add");
+        var isAddition = words.Require("add", "remove").IsKeyword("add");
         var member = words.TakeName("a resource");
         var position = isAddition ? words.TakeKeyword("after", "before") : null;
         var neighbour = position is null ? null : words.TakeName("a member of the group");
         words.RequireEnd();
         if (findResource(groupName.Text) is not { Name.LocalName: "group" } group)
-            throw groupName.Fault($"no group {groupName.DisplayText} is defined before this line");
+            throw groupName.CreateFault($"no group {groupName.DisplayText} is defined before this line");
 
         var members =
             group.Elements().Where(each => each.Name.LocalName is ReferenceElementName or "primitive").ToList();
-        var added = member.Element(ReferenceElementName, ("id", member.Text));
+        var added = member.CreateElement(ReferenceElementName, ("id", member.Text));
         if (!isAddition) RequireMember(member).Remove();
         else if (neighbour is null) group.Add(added);
         else if (position is { Text: "after" }) RequireMember(neighbour).AddAfterSelf(added);
         else RequireMember(neighbour).AddBeforeSelf(added);
 
         XElement RequireMember(CibWord id) => members.Find(each => each.AttributeText("id") == id.Text)
-            ?? throw id.Fault($"{id.DisplayText} is not a member of {groupName.DisplayText}");
+            ?? throw id.CreateFault($"{id.DisplayText} is not a member of {groupName.DisplayText}");
     }
 
     private static XElement ParseMemberReference(CibStatement words)
     {
         var word = words.TakeName("a resource");
-        return word.Element(ReferenceElementName, ("id", word.Text));
+        return word.CreateElement(ReferenceElementName, ("id", word.Text));
     }
 
     /// <summary>
@@ -136,7 +138,7 @@ internal static class CrmResources
             ["ocf", var provider, var type] => [("class", "ocf"), ("provider", provider), ("type", type)],
             // CLASS:TYPE, where the type may itself contain colons
             [not "ocf" and var standard, .. var type] => [("class", standard), ("type", string.Join(':', type))],
-            _ => throw agent.Fault($"{agent.DisplayText} is not an agent; write CLASS:TYPE or ocf:PROVIDER:TYPE"),
+            _ => throw agent.CreateFault($"{agent.DisplayText} is not an agent; write CLASS:TYPE or ocf:PROVIDER:TYPE"),
         };
         foreach (var (name, value) in attributes) primitive.SetAttributeValue(name, value);
     }
@@ -144,17 +146,17 @@ internal static class CrmResources
     private static XElement GetOrAddOperations(XElement primitive, CibWord word)
     {
         if (primitive.Element("operations") is { } existing) return existing;
-        var operations = word.Element("operations");
+        var operations = word.CreateElement("operations");
         primitive.Add(operations);
         return operations;
     }
 
     private static XElement ParseOperation(CibWord keyword, CibStatement words)
     {
-        var operation = keyword.Element("op", ("name", words.TakeName("an action, such as monitor").Text));
-        var parameters = keyword.Element("instance_attributes");
+        var operation = keyword.CreateElement("op", ("name", words.TakeName("an action, such as monitor").Text));
+        var parameters = keyword.CreateElement("instance_attributes");
         while (words.TakePair() is { } pair)
-            if (OperationOptions.Contains(pair.Name)) pair.SetOn(operation);
+            if (OperationOptions.Contains(pair.Name)) pair.SetAsAttributeOn(operation);
             else parameters.Add(CrmAttributes.ToNvpair(pair));
         if (operation.Attribute("interval") is null) operation.SetAttributeValue("interval", "0");
         if (parameters.HasElements) operation.Add(parameters);

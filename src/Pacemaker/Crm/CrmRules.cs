@@ -38,7 +38,7 @@ internal static class CrmRules
         while (words.TakeKeyword("rule") is { } keyword)
         {
             // Element creates an XML element for the word, and ParseOptions copies these options onto it, if present.
-            var rule = words.ParseOptions(keyword.Element("rule"), "$id", "$id-ref", "$role", "role");
+            var rule = words.ParseOptions(keyword.CreateElement("rule"), "$id", "$id-ref", "$role", "role");
             parent.Add(rule);
             // A reference to another rule has no score or expressions of its own.
             if (rule.Attribute("id-ref") is not null) continue;
@@ -52,7 +52,7 @@ internal static class CrmRules
             while (words.TakeKeyword("and", "or") is { } booleanOperator)
             {
                 if (booleanOperator.Text != firstOperator)
-                    throw booleanOperator.Fault("a rule cannot mix 'and' and 'or'; write two rules");
+                    throw booleanOperator.CreateFault("a rule cannot mix 'and' and 'or'; write two rules");
                 if (firstOperator == "or") rule.SetAttributeValue("boolean-op", firstOperator);
                 rule.Add(ParseExpression(words));
             }
@@ -66,12 +66,12 @@ internal static class CrmRules
     private static XElement ParseExpression(CibStatement words)
     {
         var firstWord = words.TakeName("an expression, such as '#uname eq NODE'");
-        if (firstWord.Is("date")) return ParseDateExpression(firstWord, words);
-        if (firstWord.Is("defined", "not_defined"))
-            return firstWord.Element(
+        if (firstWord.IsKeyword("date")) return ParseDateExpression(firstWord, words);
+        if (firstWord.IsKeyword("defined", "not_defined"))
+            return firstWord.CreateElement(
                 "expression", ("operation", firstWord.Text), ("attribute", words.TakeName("an attribute").Text));
         var comparison = words.TakeIf(IsComparison)?.Text.Split(':')
-            ?? throw words.Expected("lt, gt, lte, gte, eq or ne");
+            ?? throw words.CreateSyntaxFault("lt, gt, lte, gte, eq or ne");
         var value = words.Take("a value").Text;
 
         // A value of the form param{NAME} or meta{NAME} refers to a parameter or meta-attribute of the resource. The
@@ -81,7 +81,7 @@ internal static class CrmRules
 
         // The comparison is [OPERATOR] or [TYPE, OPERATOR].
         var valueType = comparison is [var type, _] ? type : null;
-        return firstWord.Element(
+        return firstWord.CreateElement(
             "expression", ("operation", comparison[^1]), ("attribute", firstWord.Text), ("type", valueType),
             ("value-source", valueSource), ("value", operand));
     }
@@ -97,9 +97,9 @@ internal static class CrmRules
     private static XElement ParseDateExpression(CibWord keyword, CibStatement words)
     {
         var kind = words.TakeKeyword("lt", "gt", "in", "in_range", "spec", "date_spec")
-            ?? throw words.Expected("lt, gt, in or spec");
+            ?? throw words.CreateSyntaxFault("lt, gt, in or spec");
         var operation = kind.Text switch { "in" => "in_range", "spec" => "date_spec", var other => other };
-        var date = keyword.Element("date_expression", ("operation", operation));
+        var date = keyword.CreateElement("date_expression", ("operation", operation));
         if (operation is "lt" or "gt")
         {
             // "Before a date" is a range with only an end, and "after a date" a range with only a start.
@@ -109,14 +109,14 @@ internal static class CrmRules
 
         // "start" and "end" are attributes of the expression. Parts such as "hours" go into a child element: the
         // duration of a range, or the date_spec of a recurring time.
-        var datePartsElement = kind.Element(operation == "in_range" ? "duration" : operation);
+        var datePartsElement = kind.CreateElement(operation == "in_range" ? "duration" : operation);
         while (words.TakePair([.. DateParts, "start", "end"]) is { } pair)
-            pair.SetOn(pair.Name is "start" or "end" ? date : datePartsElement);
+            pair.SetAsAttributeOn(pair.Name is "start" or "end" ? date : datePartsElement);
 
         // The expression always has the attribute "operation".
         var lacksStartAndEnd = date.Attributes().Count() == 1;
         if (datePartsElement.HasAttributes) date.Add(datePartsElement);
-        else if (lacksStartAndEnd) throw words.Expected("a date, such as start=2030-01-01 or hours=9-16");
+        else if (lacksStartAndEnd) throw words.CreateSyntaxFault("a date, such as start=2030-01-01 or hours=9-16");
         return date;
     }
 }

@@ -114,7 +114,7 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
         foreach (var statement in new CrmLexer(statementText.Text, statementText.Line).ReadStatements())
         {
             // A statement in the text may itself begin with "configure".
-            var withoutLevel = ConfigurePattern().IsMatch(statement.Keyword.Text) ? statement.Rest() : statement;
+            var withoutLevel = ConfigurePattern().IsMatch(statement.Keyword.Text) ? statement.SkipKeyword() : statement;
             hasChanged |= TryApply(withoutLevel, isAtConfigureLevel: true);
         }
 
@@ -148,8 +148,8 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
         return TryOrWarn(words.Keyword, () =>
         {
             var isUnsupported =
-                !isAtConfigureLevel || words.Keyword.Is("delete", "erase", "edit", "load", "rename", "set");
-            if (isUnsupported) throw words.Keyword.Fault(UnsupportedCommandMessage);
+                !isAtConfigureLevel || words.Keyword.IsKeyword("delete", "erase", "edit", "load", "rename", "set");
+            if (isUnsupported) throw words.Keyword.CreateFault(UnsupportedCommandMessage);
             parser.Apply(words, mayRedefine);
         });
     }
@@ -168,7 +168,7 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
         catch (CibFault fault)
         {
             // The levels "cluster" and "corosync" configure membership, so skipping their commands may affect quorum.
-            var impact = command.Is("cluster", "corosync") ? ImportImpact.Quorum : ImportImpact.Placement;
+            var impact = command.IsKeyword("cluster", "corosync") ? ImportImpact.Quorum : ImportImpact.Placement;
             AddRemark(command, impact, $"this command is left out: {fault.Problem}");
             HasSkippedCommands = true;
             return false;

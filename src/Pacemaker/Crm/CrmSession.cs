@@ -13,7 +13,7 @@ internal static partial class CrmSession
     public static bool Recognizes(string text)
     {
         if (!text.Contains("crm(", StringComparison.Ordinal)) return false;
-        var lines = PastedText.Lines(text);
+        var lines = PastedText.SplitLines(text);
         return lines.Any(CrmPromptPattern().IsMatch)
             && (lines.Any(TopLevelConfigurePattern().IsMatch) || CrmText.Recognizes(text));
     }
@@ -25,7 +25,7 @@ internal static partial class CrmSession
     /// <exception cref="CibFault">A command cannot be split into words.</exception>
     public static (Queue<CrmSessionCommand> Commands, string Remainder) Split(string text)
     {
-        var lines = PastedText.Lines(text);
+        var lines = PastedText.SplitLines(text);
         var commands = new Queue<CrmSessionCommand>();
         var followsProse = false;
         for (var lineIndex = 0; lineIndex < lines.Length; lineIndex++)

@@ -20,11 +20,11 @@ internal static class CrmSettings
         var word = words.TakeName("the name of a node");
         var nameAndType = word.Text.Split(':', 2);
         if (nameAndType is [_, not ("normal" or "member" or "ping" or "remote")])
-            throw word.Fault("write a node as 'ID: NAME' or 'NAME:remote'");
+            throw word.CreateFault("write a node as 'ID: NAME' or 'NAME:remote'");
 
         // "normal" is the default type, so it is omitted.
         var type = nameAndType is [_, not "normal"] ? nameAndType[1] : null;
-        var node = words.Keyword.Element(
+        var node = words.Keyword.CreateElement(
             "node", ("id", id ?? nameAndType[0]), ("uname", nameAndType[0]), ("type", type));
         return words.ParseLists(node, "attributes", "utilization");
     }
@@ -36,10 +36,10 @@ internal static class CrmSettings
     public static XElement ParseOptionSet(CibStatement words, string kind, string defaultId)
     {
         // The first word is the id, unless it already belongs to the content: a pair, a rule or a score.
-        var id = words.TakeIf(word => !word.IsPair && !word.Is("rule") && CrmRules.ParseScore(word) is null);
-        var set = words.ParseSetContent(words.Keyword.Element(kind, ("id", id?.Name)));
+        var id = words.TakeIf(word => !word.IsPair && !word.IsKeyword("rule") && CrmRules.ParseScore(word) is null);
+        var set = words.ParseSetContent(words.Keyword.CreateElement(kind, ("id", id?.Name)));
         // A lone word without a colon is more likely a pair that lacks its value than the id of an empty set.
-        if (id is { IsLabel: false } && !set.HasElements) throw words.Expected("NAME=VALUE");
+        if (id is { IsLabel: false } && !set.HasElements) throw words.CreateSyntaxFault("NAME=VALUE");
         // A set without an id gets the default one, unless a rule makes the set conditional.
         var hasId = (set.Attribute("id") ?? set.Attribute("id-ref")) is not null;
         if (!hasId && set.Element("rule") is null) set.SetAttributeValue("id", defaultId);
@@ -62,21 +62,22 @@ internal static class CrmSettings
             while (words.TakeIf(word => !word.IsPair && ParseTarget(word) is []) is { } level)
             {
                 levelNumber++;
-                yield return level.Element(
+                yield return level.CreateElement(
                     "fencing-level", [.. targetAttributes, ("index", $"{levelNumber}"), ("devices", level.Text)]);
             }
 
             // Having no level is allowed only if the whole statement is empty.
             if (levelNumber == 0 && (targetAttributes.Length > 0 || words.Next is not null))
-                throw words.Expected("a fence device");
+                throw words.CreateSyntaxFault("a fence device");
         }
         while (words.Next is not null);
     }
 
     public static XElement ParseTag(CibStatement words)
     {
-        var tag = words.Keyword.Element("tag", ("id", (words.TakeLabel() ?? words.TakeName("an id")).Name));
-        while (words.TakeIf(word => !word.IsPair) is { } word) tag.Add(word.Element("obj_ref", ("id", word.Text)));
+        var tag = words.Keyword.CreateElement("tag", ("id", (words.TakeLabel() ?? words.TakeName("an id")).Name));
+        while (words.TakeIf(word => !word.IsPair) is { } word)
+            tag.Add(word.CreateElement("obj_ref", ("id", word.Text)));
         return tag;
     }
 
@@ -88,7 +89,7 @@ internal static class CrmSettings
         {
             words.ParseLists(alert, "attributes", "meta");
             if (words.TakeKeyword("select", "to") is not { } keyword) return alert;
-            alert.Add(keyword.Is("to") ? ParseRecipient(keyword, words) : ParseSelection(keyword, words));
+            alert.Add(keyword.IsKeyword("to") ? ParseRecipient(keyword, words) : ParseSelection(keyword, words));
         }
     }
 
@@ -113,29 +114,29 @@ internal static class CrmSettings
         ["attr", var pair] when pair.Split('=', 2) is [var name, var value] =>
             [("target-attribute", name), ("target-value", value)],
         [_] => [],
-        _ => throw word.Fault("write a target as 'NODE: ', 'attr:NAME=VALUE' or 'pattern:REGEX'"),
+        _ => throw word.CreateFault("write a target as 'NODE: ', 'attr:NAME=VALUE' or 'pattern:REGEX'"),
     };
 
     private static XElement ParseRecipient(CibWord keyword, CibStatement words)
     {
         var hasBraces = words.TakeKeyword("{") is not null;
-        var recipient = keyword.Element("recipient", ("value", words.Take("a recipient").Text));
+        var recipient = keyword.CreateElement("recipient", ("value", words.Take("a recipient").Text));
         words.ParseLists(recipient, "attributes", "meta");
-        if (hasBraces && words.TakeKeyword("}") is null) throw words.Expected("'}'");
+        if (hasBraces && words.TakeKeyword("}") is null) throw words.CreateSyntaxFault("'}'");
         return recipient;
     }
 
     private static XElement ParseSelection(CibWord keyword, CibStatement words)
     {
-        var selection = keyword.Element("select");
+        var selection = keyword.CreateElement("select");
         while (words.TakeKeyword("nodes", "fencing", "resources", "attributes") is { } kind)
         {
-            var selected = kind.Element($"select_{kind.Text}");
+            var selected = kind.CreateElement($"select_{kind.Text}");
             selection.Add(selected);
             // A kind may be followed by attribute names in braces. Take throws if the closing brace is missing.
             if (words.TakeKeyword("{") is null) continue;
-            while (words.Take("'}'") is var name && !name.Is("}"))
-                selected.Add(name.Element("attribute", ("name", name.Text)));
+            while (words.Take("'}'") is var name && !name.IsKeyword("}"))
+                selected.Add(name.CreateElement("attribute", ("name", name.Text)));
         }
 
         return selection;

@@ -41,7 +41,7 @@ internal static partial class CrmText
         remarks.AddRange(
             from pair in configuration.Descendants("nvpair")
             where (pair.Attribute("value") ?? pair.Attribute("id-ref")) is null
-            let word = CibWord.SourceOf(pair)
+            let word = CibWord.FindSourceWord(pair)
             select new ImportRemark(File: "", word.Line, $"{word.DisplayText} has no value, so it has no effect")
             {
                 Impact = ImportImpact.Operation,
@@ -69,7 +69,7 @@ internal static partial class CrmText
         .. from primitive in configuration.Descendants("primitive")
            where primitive.AttributeText("class") != "stonith" && primitive.AttributeText("template") == ""
                && !primitive.Descendants("op").Any(each => each.AttributeText("name") == "monitor")
-           select CibWord.SourceOf(primitive),
+           select CibWord.FindSourceWord(primitive),
     ];
 
     /// <summary>Whether any line of the text begins a statement of the crm shell.</summary>

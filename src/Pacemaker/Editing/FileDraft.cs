@@ -61,9 +61,9 @@ internal sealed class FileDraft
     /// Returns the name-value pairs that the command has changed in one set of the resource: <see cref="MetaSetName"/>
     /// or <see cref="ParameterSetName"/>. A removed pair has an empty value.
     /// </summary>
-    public IEnumerable<(string Name, string Value)> GetChangedPairs(XElement resource, string kind)
+    public IEnumerable<(string Name, string Value)> GetChangedPairs(XElement resource, string setName)
     {
-        if (resource.Element(kind) is not { } set) return [];
+        if (resource.Element(setName) is not { } set) return [];
         var previous = _previousPairs.GetValueOrDefault(set) ?? [];
         var current = ReadPairs(set);
         var removed = previous.Keys.Except(current.Keys).Select(name => (name, ""));
@@ -81,11 +81,12 @@ internal sealed class FileDraft
         var (positionalWords, flags) = PcsFlags.Split([.. _words.Prepend(subject).Select(DummyPosition.WithText)]);
         var words = new CibStatement(positionalWords);
         if (!runCommand(words, flags))
-            throw DummyPosition.Fault($"there is no such command; see 'ocf {subject} --help'");
+            throw DummyPosition.CreateFault($"there is no such command; see 'ocf {subject} --help'");
         if (words.Next is { } unusedWord)
-            throw unusedWord.Fault(
+            throw unusedWord.CreateFault(
                 $"{unusedWord.DisplayText} is not understood at this place; a setting is written as NAME=VALUE");
-        if (flags.Unconsumed is [var flag, ..]) throw flag.Fault($"{flag.DisplayText} has no meaning in this command");
+        if (flags.Unconsumed is [var flag, ..])
+            throw flag.CreateFault($"{flag.DisplayText} has no meaning in this command");
     }
 
     /// <summary>Converts an error of the pcs reader into the error that the user of the command sees.</summary>
@@ -111,7 +112,7 @@ internal sealed class FileDraft
         var cloneOptions = ((YamlMapping)DatabaseResourceReader.ApplyImpliedSettings(resource)).Find("clone");
         if (cloneOptions is not null)
         {
-            parent = Pcs.Add(parent, DummyPosition.Element("clone", ("id", $"{resource.TextOf("id")}-clone")));
+            parent = Pcs.Add(parent, DummyPosition.CreateElement("clone", ("id", $"{resource.TextOf("id")}-clone")));
             AddPairs(parent, MetaSetName, cloneOptions, resource.Find("meta"));
         }
 
@@ -122,7 +123,8 @@ internal sealed class FileDraft
     {
         var isGroup = resource.Find("group") is not null;
         var element =
-            Pcs.Add(parent, DummyPosition.Element(isGroup ? "group" : "primitive", ("id", resource.TextOf("id"))));
+            Pcs.Add(
+                parent, DummyPosition.CreateElement(isGroup ? "group" : "primitive", ("id", resource.TextOf("id"))));
         _origins[element] = resource;
         AddPairs(element, MetaSetName, cloneOptions, resource.Find("meta"));
         AddPairs(element, ParameterSetName, resource.Find("params"));
@@ -131,12 +133,12 @@ internal sealed class FileDraft
     }
 
     /// <summary>Adds the mappings' scalar entries to a set of the owner, and remembers them as original.</summary>
-    private void AddPairs(XElement owner, string kind, params YamlNode?[] mappings)
+    private void AddPairs(XElement owner, string setName, params YamlNode?[] mappings)
     {
-        var set = owner.GetOrAddChild(kind);
+        var set = owner.GetOrAddChild(setName);
         foreach (var (name, value) in mappings.OfType<YamlMapping>().SelectMany(each => each.Entries))
             if (value is YamlScalar text)
-                set.Add(DummyPosition.Element("nvpair", ("name", name.Value), ("value", text.Value)));
+                set.Add(DummyPosition.CreateElement("nvpair", ("name", name.Value), ("value", text.Value)));
         _previousPairs[set] = ReadPairs(set);
     }
 }

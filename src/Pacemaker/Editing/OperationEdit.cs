@@ -101,7 +101,8 @@ internal sealed class OperationEdit(
             var isReset = isMentioned && !hasValue;
             if (isReset) entry = entry.Put(option.Name, null);
             else if (isMentioned || !option.GetValue(updated).Equals(option.GetValue(inFile)))
-                entry = entry.Put(option.Name, MappingBuilder.Word(TimeText.Write((TimeSpan)option.GetValue(updated))));
+                entry = entry.Put(
+                    option.Name, MappingBuilder.CreateScalar(TimeText.Write((TimeSpan)option.GetValue(updated))));
         }
 
         return entry;
@@ -111,7 +112,8 @@ internal sealed class OperationEdit(
     {
         var action = operation.AttributeText("name");
         if (!Actions.Contains(action))
-            throw CibWord.SourceOf(operation).Fault($"there is no action '{action}'.{Suggestion.For(action, Actions)}");
+            throw CibWord.FindSourceWord(operation)
+                .CreateFault($"there is no action '{action}'.{Suggestion.For(action, Actions)}");
     }
 
     private static bool IsMonitor(XElement operation) => operation.AttributeText("name") == "monitor";
@@ -142,7 +144,8 @@ internal sealed class OperationEdit(
         if (monitor.Role != MonitorRole.Started) operation.SetAttributeValue("role", $"{monitor.Role}");
         if (monitor.Depth > 0)
             operation.SetPairsIn(
-                FileDraft.ParameterSetName, CibWord.SourceOf(operation).WithText($"OCF_CHECK_LEVEL={monitor.Depth}"));
+                FileDraft.ParameterSetName,
+                CibWord.FindSourceWord(operation).WithText($"OCF_CHECK_LEVEL={monitor.Depth}"));
         return operation;
     }
 

@@ -73,13 +73,13 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
     private static XElement PrepareForImport(PcsDraft draft, YamlMapping file)
     {
         // Each element of a draft needs a position in a source text, for error messages. Any one will do here.
-        var position = CibWord.SourceOf(draft.Section("nodes"));
+        var position = CibWord.FindSourceWord(draft.Section("nodes"));
         // The file's nodes are either a mapping by name, or a list of names.
         var nodes = (file.Find("nodes") as YamlMapping)?.Entries.Select(each => each.Key)
             ?? file.ItemsOf("nodes").OfType<YamlScalar>();
         foreach (var node in nodes) draft.GetOrAddNode(position.WithText(node.Value));
         foreach (var (tag, _) in (file.Find("tags") as YamlMapping)?.Entries ?? [])
-            draft.Add(draft.Section("resources"), position.Element("primitive", ("id", tag.Value)));
+            draft.Add(draft.Section("resources"), position.CreateElement("primitive", ("id", tag.Value)));
         // Constraints do not depend on agents or parameters, so every primitive becomes a Dummy.
         var resources = draft.Section("resources");
         resources.Descendants(FileDraft.ParameterSetName).Remove();

@@ -94,7 +94,7 @@ internal sealed class ResourceWriteBack(
         var hasStandardId =
             element.AttributeText("id") == $"{id}-{element.Name}" || element.AttributeText("id") == $"{id}-clone";
         if (!hasStandardId)
-            throw CibWord.SourceOf(element).Fault(
+            throw CibWord.FindSourceWord(element).CreateFault(
                 $"a clone has no id of its own; leave '{element.AttributeText("id")}' out, and call the clone {id} or "
                 + $"{id}-clone");
         RejectOperations(element);
@@ -165,7 +165,7 @@ internal sealed class ResourceWriteBack(
         {
             var (name, value) = Normalise(change.Name, change.Value);
             if (!isCloned && CloneKeys.Contains(name) && element.Name == "primitive")
-                throw CibWord.SourceOf(element).Fault(
+                throw CibWord.FindSourceWord(element).CreateFault(
                     $"'{name}' is an option of a clone; write it behind 'clone' or 'promotable'");
             resource = resource.Put(isCloned && CloneKeys.Contains(name) ? "clone" : "meta", name, value);
         }
@@ -197,6 +197,7 @@ internal sealed class ResourceWriteBack(
     private static void RejectOperations(XElement element)
     {
         if (element.Element("operations") is not null)
-            throw CibWord.SourceOf(element).Fault($"a {element.Name} has no operations; name a resource in it");
+            throw CibWord.FindSourceWord(element)
+                .CreateFault($"a {element.Name} has no operations; name a resource in it");
     }
 }

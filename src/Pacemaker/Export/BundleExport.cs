@@ -17,7 +17,7 @@ internal sealed partial class BundleExport
 {
     private readonly UniqueClone _bundle;
     /// <summary>The children of the <c>bundle</c> element: the container engine, the network and the storage.</summary>
-    private readonly XElement[] _parts;
+    private readonly XElement[] _childElements;
 
     private BundleExport(UniqueClone bundle, Resource engine)
     {
@@ -39,7 +39,7 @@ internal sealed partial class BundleExport
             new("network", bundle.Network.Select(each => new XAttribute(each.Key, each.Value)), ports),
             new("storage", storageMappings),
         ];
-        _parts = Array.FindAll(parts, each => each.HasAttributes || each.HasElements);
+        _childElements = Array.FindAll(parts, each => each.HasAttributes || each.HasElements);
 
         string? GetParameter(string name) => engine.Parameters.FirstOrDefault(each => each.Key == name).Value;
     }
@@ -67,7 +67,7 @@ internal sealed partial class BundleExport
     /// expand it.
     /// </summary>
     private bool HasPlaceholder() =>
-        _parts.Any(part => part.DescendantsAndSelf().Attributes().Any(each => each.Value.Contains("${")));
+        _childElements.Any(part => part.DescendantsAndSelf().Attributes().Any(each => each.Value.Contains("${")));
 
     /// <summary>
     /// Replaces the bundle's clone in the CIB with a <c>bundle</c> element. Replicas that differ in their constraints
@@ -83,7 +83,7 @@ internal sealed partial class BundleExport
         clone.Descendants("primitive").Descendants("nvpair")
             .Where(each => ClusterFiles.GetAttribute(each, "name") == "resource-stickiness").Remove();
         var meta = clone.Elements("group").Descendants("meta_attributes").Where(each => each.HasElements).ToList();
-        clone.ReplaceWith(new XElement("bundle", new XAttribute("id", Id), _parts, meta));
+        clone.ReplaceWith(new XElement("bundle", new XAttribute("id", Id), _childElements, meta));
         // Make the constraints that named the clone name the bundle.
         foreach (var each in cib.Descendants("constraints").Elements().SelectMany(ClusterFiles.GetResourceReferences))
             if (each.Value == cloneId)

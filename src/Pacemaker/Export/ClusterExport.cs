@@ -57,22 +57,22 @@ internal sealed class ClusterExport
     {
         var cluster = fencing.Cluster;
         var bundles = BundleExport.FindExportable(cluster);
-        var input =
+        var description =
             ExportedCluster.Build(cluster, ResourceExport.Describe(cluster), [.. bundles.Select(each => each.Id)]);
-        var options = input.Options.SelectMany(block => block.Values)
+        var portableOptions = description.Options.SelectMany(block => block.Values)
             .Where(each => !Leftovers.Matches(OcfOnlyProperties, each.Key)).Select(each => (each.Key, each.Value));
 
         // Adapt the description to Pacemaker: leave out what only Ocf knows, and add the fencing options and a
         // connection resource for each remote node.
-        var cib = CibWriter.BuildTree(cluster, input with
+        var cib = CibWriter.BuildTree(cluster, description with
         {
-            Options = [ExportedCluster.CreateBlock([.. fencing.GetClusterOptions(), .. options])],
+            Options = [ExportedCluster.CreateBlock([.. fencing.GetClusterOptions(), .. portableOptions])],
             Nodes = cluster.AllNodes
-                .Select(id => AdaptNode(input.Nodes.First(each => each.Name == cluster.NameOf(id)), id)),
+                .Select(id => AdaptNode(description.Nodes.First(each => each.Name == cluster.NameOf(id)), id)),
             Resources =
             [
                 .. cluster.RemoteNodes.Select(id => CreateRemoteConnection(cluster.Nodes[id.Index])),
-                .. input.Resources.Select(each => ResourceExport.WithoutOcfOnlyOptions(each, cluster)),
+                .. description.Resources.Select(each => ResourceExport.WithoutOcfOnlyOptions(each, cluster)),
             ],
         });
 

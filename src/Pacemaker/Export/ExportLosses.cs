@@ -23,7 +23,7 @@ internal static class ExportLosses
         + "fencing.*.delay.* fencing.*.target-delay.* fencing.*.targets nodes.*.number quorum.wait-for-all";
 
     /// <summary>The first row that matches a path explains the difference.</summary>
-    private static readonly (string Paths, string Why)[] Reasons =
+    private static readonly (string Paths, string Why)[] LossReasons =
     [
         ("fencing.*.resources.*", "Pacemaker fences whole nodes, so the device and its levels are left out"),
         ("fencing.*.target-delay.*", "Pacemaker delays by the target, whichever node fences it"),
@@ -52,7 +52,7 @@ internal static class ExportLosses
         var changedPaths = lost.Concat(added).Select(settings => settings.Key).Distinct();
         foreach (var path in changedPaths.Order(StringComparer.Ordinal))
         {
-            var reason = Reasons.Where(row => Leftovers.Matches(row.Paths, path)).Select(row => $": {row.Why}")
+            var reason = LossReasons.Where(row => Leftovers.Matches(row.Paths, path)).Select(row => $": {row.Why}")
                 .FirstOrDefault();
             yield return DescribeChange(path) + reason;
         }
@@ -115,8 +115,9 @@ internal static class ExportLosses
     /// <summary>Lists the constraints, each with a path that says what it constrains, and its strength.</summary>
     private static IEnumerable<(string Path, string Value)> NormalizeConstraints(ClusterConfiguration cluster)
     {
-        var input = ClusterDescription.Of(cluster);
-        foreach (var locations in input.Locations.GroupBy(each => $"constraints.location.{DescribeLocation(each)}"))
+        var description = ClusterDescription.Of(cluster);
+        foreach (var locations in description.Locations
+            .GroupBy(each => $"constraints.location.{DescribeLocation(each)}"))
         {
             // Several locations for the same resource and node, or with the same rule, add up.
             var sum = locations.Select(each => each.Rules is [var rule] ? rule.Score : each.Score).Aggregate(Score.Add);
@@ -127,10 +128,10 @@ internal static class ExportLosses
                 yield return ($"{locations.Key}.resource-discovery", each.Discovery);
         }
 
-        foreach (var constraint in input.TicketConstraints)
+        foreach (var constraint in description.TicketConstraints)
             yield return ($"constraints.ticket.{FormatRoleAndId(constraint.Role, constraint.Resource)} needs "
                 + $"{constraint.Ticket}", constraint.LossPolicy);
-        foreach (var constraint in input.Colocations)
+        foreach (var constraint in description.Colocations)
         {
             var dependent = FormatRoleAndId(constraint.DependentRole, constraint.Dependent);
             var primary = FormatRoleAndId(constraint.PrimaryRole, constraint.Primary);
@@ -141,7 +142,7 @@ internal static class ExportLosses
                 ScoreText.Write(constraint.Score) + byAttribute + influence);
         }
 
-        foreach (var constraint in input.Orders)
+        foreach (var constraint in description.Orders)
             yield return (
                 $"constraints.order.{constraint.FirstAction} {string.Join(" or ", constraint.Firsts)} then "
                 + $"{constraint.ThenAction} {constraint.Then}",

@@ -66,7 +66,7 @@ internal sealed class FencingExport(ClusterConfiguration original)
             [
                 // Pacemaker runs a level's devices in their listed order, so heuristics go before the real switches.
                 .. cluster.Topology.Where(level => level.Devices.All(IsSafe))
-                    .Select(level => new FencingLevel(level.Target, [.. level.Heuristics, .. level.Switches])),
+                    .Select(level => new FencingLevel(level.Target, [.. level.Heuristics, .. level.FencingSwitches])),
             ],
         };
 

@@ -17,27 +17,28 @@ internal sealed class AlertImport(ImportLedger ledger)
 
     public IReadOnlyList<Alert> ImportAll(IReadOnlyList<CibAlert> cibAlerts)
     {
-        foreach (var each in cibAlerts)
+        foreach (var cibAlert in cibAlerts)
         {
-            var element = each.Settings.Element;
-            var alert = Translate(each);
+            var element = cibAlert.Settings.Element;
+            var alert = Translate(cibAlert);
             var obstacle = FindObstacle(alert);
             if (obstacle is not null)
             {
-                ledger.Omit(element, Operation, $"the alert {element.Id} is left out: {obstacle}");
+                ledger.ReportOmitted(element, Operation, $"the alert {element.Id} is left out: {obstacle}");
                 continue;
             }
 
             _alerts.Add(alert);
-            if (alert.Id != element.Id) ledger.Add(element, Cosmetic, $"the alert {element.Id} became {alert.Id}");
+            if (alert.Id != element.Id)
+                ledger.AddRemark(element, Cosmetic, $"the alert {element.Id} became {alert.Id}");
             if (alert.Attributes.Any(name => Leftovers.Matches(PacemakerOnlyAttributes, name)))
-                ledger.Add(
+                ledger.AddRemark(
                     element, Operation,
                     $"the alert {element.Id} selects attributes that only Pacemaker sets; select nodes or resources");
         }
 
         if (_alerts.Count > 0)
-            ledger.Add(
+            ledger.AddRemark(
                 cibAlerts[0].Settings.Element.Parent, Setup,
                 "alert agents run as the user ocf-monitor, not hacluster: enable the service ocf-monitor on each node, "
                 + "and check with 'ocf alert test'");

@@ -41,7 +41,7 @@ internal sealed class Attributes
         {
             // A rule about nodes or time cannot be evaluated once and for all. The pairs of its set stay unmarked, so
             // the ledger reports them.
-            if (block.Rule is not null && !IsStatic(block.Rule)) continue;
+            if (block.Rule is not null && !DependsOnlyOnAgentOrOperation(block.Rule)) continue;
             List<CibElement> sources =
                 ledger.FindElement(block) is { } set ? AttributeReader.GetPairsWithValue(set) : [];
             // The pairs of a set whose rule does not match this object have no effect on it.
@@ -100,15 +100,15 @@ internal sealed class Attributes
     }
 
     /// <summary>
-    /// Returns <paramref name="own"/>, the value of an XML attribute on the object's own element, if that is set.
-    /// Otherwise consumes the named pair.
+    /// Returns <paramref name="elementValue"/>, the value of an XML attribute on the object's own element, if that is
+    /// set. Otherwise consumes the named pair.
     /// </summary>
-    public T? GetOwnValueOrConsume<T>(T? own, string name, Func<string, T?> parse) where T : struct
+    public T? GetOwnValueOrConsume<T>(T? elementValue, string name, Func<string, T?> parse) where T : struct
     {
         // Mark all pairs as overridden. If the first is consumed below, that mark takes precedence in the ledger.
         foreach (var source in FindPairs(name).Select(each => each.Source).OfType<CibElement>())
             _ledger.MarkOverridden(source);
-        return own ?? Consume(name, parse);
+        return elementValue ?? Consume(name, parse);
     }
 
     public bool ConsumeBoolean(string name, bool defaultValue) => Consume(name, CibValue.ParseBoolean) ?? defaultValue;
@@ -177,7 +177,7 @@ internal sealed class Attributes
     {
         Consume(name);
         if (FindPairs(name).Take(1).ToList() is not [var pair]) return;
-        _ledger.Add(
+        _ledger.AddRemark(
             pair.Source, impact, $"{ImportLedger.DescribeSetting(pair.Name, pair.Value, pair.Source)} {outcome}");
     }
 
@@ -186,8 +186,9 @@ internal sealed class Attributes
         _pairs.Count == 0 ? [] : name.Split('|').SelectMany(alias => _pairs.Where(pair => pair.Name == alias));
 
     /// <summary>Whether a rule tests only agents and operations, so that the import can evaluate it once.</summary>
-    private static bool IsStatic(Rule rule) => rule.Conditions.All(
-        each => each is AgentCondition or OperationCondition || (each is NestedCondition(var item) && IsStatic(item)));
+    private static bool DependsOnlyOnAgentOrOperation(Rule rule) => rule.Conditions.All(
+        each => each is AgentCondition or OperationCondition
+            || (each is NestedCondition(var item) && DependsOnlyOnAgentOrOperation(item)));
 
     /// <summary>
     /// Parses a limit; null if it is invalid or negative. INFINITY becomes zero, which means no limit.

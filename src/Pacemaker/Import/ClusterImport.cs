@@ -73,7 +73,7 @@ internal sealed class ClusterImport(
         cluster = fencing.AddTo(cluster, sbd);
 
         // Adjust the fencing delays, so that two nodes do not write poison pills for each other at the same time.
-        cluster = PillRace.AdjustDelays(cluster, _clusterOptions, ledger);
+        cluster = PoisonPillDelayAdjuster.AdjustDelays(cluster, _clusterOptions, ledger);
 
         var constraints = new ConstraintImport(resources, _nodes, fencing, input, properties.SymmetricCluster, ledger);
         foreach (var location in input.Locations) constraints.Add(location);
@@ -101,7 +101,7 @@ internal sealed class ClusterImport(
     private void ReportTooManyResources(ClusterConfiguration cluster)
     {
         if (cluster.Resources.Count <= ChangeConfiguration.MaxResources) return;
-        ledger.Add(
+        ledger.AddRemark(
             source: null, ImportImpact.Setup,
             $"the cluster has {cluster.Resources.Count} resources, and Ocf's limit is "
             + $"{ChangeConfiguration.MaxResources}, so 'ocf config apply' will refuse the file; remove some, or "
@@ -158,7 +158,7 @@ internal sealed class ClusterImport(
             : minConsensus;
         if (consensus < minConsensus)
         {
-            ledger.Add(
+            ledger.AddRemark(
                 _totem, "consensus", ImportImpact.Operation,
                 $"consensus became {TimeText.Write(minConsensus)}: it is at least 1.2 times the token with its "
                 + $"coefficient");
@@ -180,7 +180,7 @@ internal sealed class ClusterImport(
         foreach (var ring in corosync?.Sections.Where(each => each.Name == "interface") ?? [])
             if (ring["bindnetaddr"] is { } network
                 && CibValue.ParseCount(ring["ringnumber"] ?? ring["linknumber"] ?? "0") >= _nodes.RingCount)
-                ledger.Add(
+                ledger.AddRemark(
                     ring, "bindnetaddr", ImportImpact.Quorum,
                     $"the ring in the network {network} is left out: the addresses of the nodes there are not known; "
                     + "add them, and 'networks'");
@@ -194,7 +194,7 @@ internal sealed class ClusterImport(
     {
         if (Resources.KernelDlm.ExplainWeakFencing(cluster) is not { } reason) return;
         var id = cluster.Resources.First(Resources.KernelDlm.IsController).Id;
-        ledger.Add(id, ImportImpact.Fencing, $"{id} will not start here: {reason}");
+        ledger.AddRemark(id, ImportImpact.Fencing, $"{id} will not start here: {reason}");
     }
 
     /// <summary>
@@ -207,13 +207,14 @@ internal sealed class ClusterImport(
         {
             // Despite its name, input.Tags also lists each template that is in use.
             if (each.Name == "tag")
-                ledger.Add(each, ImportImpact.Cosmetic, $"the tag {each.Id} is replaced by its resources");
+                ledger.AddRemark(each, ImportImpact.Cosmetic, $"the tag {each.Id} is replaced by its resources");
             else if (each.Name == "template" && input.Tags.All(used => used.Key != each.Id))
-                ledger.Omit(each, ImportImpact.Cosmetic, $"the template {each.Id} is left out: no resource uses it");
+                ledger.ReportOmitted(
+                    each, ImportImpact.Cosmetic, $"the template {each.Id} is left out: no resource uses it");
         }
 
         foreach (var ticket in input.Tickets.Where(each => each.Granted))
-            ledger.Add(ticket.Id, ImportImpact.Placement, $"the ticket {ticket.Id} has to be granted again");
+            ledger.AddRemark(ticket.Id, ImportImpact.Placement, $"the ticket {ticket.Id} has to be granted again");
         foreach (var attributes in input.Status.Select(node => new Attributes(ledger, node.Attributes)))
         {
             foreach (var name in (string[])["standby", "maintenance"])

@@ -77,7 +77,7 @@ internal sealed class ConstraintImport(
     {
         if (location.Discovery != LocationConstraint.Always && !CanKeepDiscovery(location))
         {
-            ledger.Add(
+            ledger.AddRemark(
                 location.Id, ImportImpact.Operation,
                 $"resource-discovery of {location.Id} is left out: Ocf probes every node that may run the resource");
             if (location.Discovery == LocationConstraint.Exclusive) BanOtherNodes(location);
@@ -114,7 +114,8 @@ internal sealed class ConstraintImport(
             if (exclusiveLocations[0].Id == location.Id)
                 AddRuleLocation(location with { Role = Role.Unknown, Discovery = LocationConstraint.Always }, ban);
         }
-        else ledger.Add(location.Id, ImportImpact.Placement, $"{location.Id} is not exclusive here: ban other nodes");
+        else ledger.AddRemark(
+            location.Id, ImportImpact.Placement, $"{location.Id} is not exclusive here: ban other nodes");
     }
 
     /// <summary>
@@ -159,7 +160,7 @@ internal sealed class ConstraintImport(
     /// </summary>
     private void AddNodeLocation(LocationConstraint location, ResourceGroup group, int node)
     {
-        var name = nodes.All[node].Name;
+        var nodeName = nodes.All[node].Name;
         var sum = Score.Add(group.Scores[node], location.Score);
         var role = IsCloneRole(location.Role) ? location.Role : Role.Unknown;
         var isPlainScore = role == Role.Unknown && location.Discovery == LocationConstraint.Always
@@ -169,9 +170,10 @@ internal sealed class ConstraintImport(
         else if (ExpandInstances(group.Id, IsCloneRole(role)) is not { } instanceNames)
             ReportMissingResource(location.Id, location.Resources);
         else
-            _locations.AddRange(instanceNames.Select(part => location with
+            _locations.AddRange(instanceNames.Select(instanceName => location with
             {
-                Id = $"{FormatRolePrefix(role)}{part} on {name}", Resources = [part], Node = name, Role = role,
+                Id = $"{FormatRolePrefix(role)}{instanceName} on {nodeName}", Resources = [instanceName],
+                Node = nodeName, Role = role,
             }));
     }
 
@@ -181,7 +183,8 @@ internal sealed class ConstraintImport(
         var role = rule.Role > location.Role ? rule.Role : location.Role;
         rule = RuleImport.WithOcfNodeNames(rule, nodes);
         foreach (var name in RuleImport.FindUnknownAttributes(rule))
-            ledger.Add(location.Id, ImportImpact.Placement, $"{location.Id} asks for {name}, which no node has here");
+            ledger.AddRemark(
+                location.Id, ImportImpact.Placement, $"{location.Id} asks for {name}, which no node has here");
         // Only a rule that can be written to a cluster file and read back is supported.
         if (RuleText.Write(rule) is not { } text || RuleText.Read([text]) is null)
             ReportOmitted(location.Id, "a rule can only test the date, or compare a node attribute with one word");
@@ -297,21 +300,21 @@ internal sealed class ConstraintImport(
     /// <summary>Adds an order in which <paramref name="later"/> waits for any one of the earlier resources.</summary>
     private void AddOrderAfterAny(OrderConstraint order, string[] earlier, string later)
     {
-        var firstSides = Array.ConvertAll(earlier, id => ResolveSide(id, IsRoleAction(order.FirstAction)));
+        var earlierSides = Array.ConvertAll(earlier, id => ResolveSide(id, IsRoleAction(order.FirstAction)));
         if (order.Kind != OrderKind.Mandatory)
         {
             ReportOmitted(order.Id, "require-all=false needs a mandatory order");
             return;
         }
 
-        var areFirstsResolved = firstSides.Length > 0 && !firstSides.Contains(null);
-        if (!areFirstsResolved || ResolveSide(later, IsRoleAction(order.ThenAction)) is not { } thenResources)
+        var areEarlierSidesResolved = earlierSides.Length > 0 && !earlierSides.Contains(null);
+        if (!areEarlierSidesResolved || ResolveSide(later, IsRoleAction(order.ThenAction)) is not { } thenResources)
         {
             ReportMissingResource(order.Id, [.. earlier, later]);
             return;
         }
 
-        var alternatives = firstSides.SelectMany(each => each ?? []).Distinct().ToList();
+        var alternatives = earlierSides.SelectMany(each => each ?? []).Distinct().ToList();
         // The new constraint's id is its text, such as "a or b then promote c". Word returns the prefix for an action.
         var alternativesText =
             string.Join(" or ", alternatives.Select(first => OrderConstraint.Word(order.FirstAction) + first.Name));
@@ -426,7 +429,7 @@ internal sealed class ConstraintImport(
         if (resources.NameOf(id) is not { } name || ExpandInstances(name, needsRoles) is not { } instanceNames)
             return null;
         if (needsRoles) return [(instanceNames[0], name)];
-        return Array.ConvertAll(instanceNames, part => (part, part));
+        return Array.ConvertAll(instanceNames, instanceName => (instanceName, instanceName));
     }
 
     /// <summary>Whether a role is Promoted or Unpromoted, which only a promotable clone has.</summary>
@@ -450,7 +453,7 @@ internal sealed class ConstraintImport(
         });
 
     private void ReportOmitted(string id, string reason, ImportImpact impact = ImportImpact.Placement) =>
-        ledger.Add(id, impact, $"the constraint {id} is left out: {reason}");
+        ledger.AddRemark(id, impact, $"the constraint {id} is left out: {reason}");
 
     /// <summary>
     /// Returns the group that a CIB id was imported into, or null. For a unique clone this is the pattern from which

@@ -71,7 +71,7 @@ internal sealed class DeviceImport(
         if (agent == FencingDevice.WatchdogAgent && cluster.Quorum.TwoNode)
             return Omit(SbdImport.TwoNodeWatchdogMessage);
         foreach (var operation in resourcePath[0].Operations)
-            ledger.Omit(
+            ledger.ReportOmitted(
                 operation, ImportImpact.Cosmetic,
                 $"the operation {operation.Name} of {_id} is left out: Ocf checks each device once a minute");
 
@@ -79,14 +79,14 @@ internal sealed class DeviceImport(
         var device = new FencingDevice(
             Index: 0, NameSanitizer.Sanitize(_id), agent, nodes.Ids, Parameters: [], Timeout: default, Delays: []);
         if (device.Id != _id)
-            ledger.Add(
+            ledger.AddRemark(
                 _id, ImportImpact.Cosmetic, $"{_id} is called {device.Id} here: {NameSanitizer.ExplainChange(_id)}");
         // A device that leaves the power on cuts storage or network. Ocf always unfences after such a device, so
         // provides=unfencing counts as translated.
         if (device.LeavesPower && _meta.Peek("provides") == "unfencing") _meta.Consume("provides");
         // A heuristic switches nothing. Its success lets the other devices of its fencing level act.
         if (device.IsHeuristic)
-            ledger.Add(
+            ledger.AddRemark(
                 _id, ImportImpact.Operation,
                 $"the heuristic {_id} guards all devices of its level, also those that are listed before it, "
                 + "but does not keep a node without quorum from fencing itself");
@@ -105,7 +105,7 @@ internal sealed class DeviceImport(
 
     private FencingDevice? Omit(string reason)
     {
-        ledger.Omit(_id, ImportImpact.Fencing, $"the fence device {_id} is left out: {reason}");
+        ledger.ReportOmitted(_id, ImportImpact.Fencing, $"the fence device {_id} is left out: {reason}");
         return null;
     }
 
@@ -118,7 +118,7 @@ internal sealed class DeviceImport(
         var rules = new FenceParameters(device);
         var supportedNames = _parameters.Names.Where(StaysWithDevice);
         if (_legacyAgent is not null)
-            ledger.Add(
+            ledger.AddRemark(
                 _id, _legacyAgent.MissingSetup is null ? ImportImpact.Setup : ImportImpact.Fencing,
                 $"{resourcePath[0].Type} of {_id} became {device.Agent}: "
                 + $"{_legacyAgent.MissingSetup ?? "install and test that agent"}");
@@ -179,7 +179,8 @@ internal sealed class DeviceImport(
         // The host list may also name plugs, so report only a name that is neither a node nor a plug.
         foreach (var name in namedHosts.Where(
             each => nodes.Find(each) is null && hostMap.All(entry => entry.Plug != each)))
-            ledger.Add(_id, ImportImpact.Fencing, $"the target {name} of {_id} is left out: no node has that name");
+            ledger.AddRemark(
+                _id, ImportImpact.Fencing, $"the target {name} of {_id} is left out: no node has that name");
         // With pcmk_host_check=none, Pacemaker assumes that the device can fence any node.
         var fencesAll = _parameters.Consume<bool>("pcmk_host_check", ParseIsHostCheckOff) == true;
 
@@ -202,7 +203,8 @@ internal sealed class DeviceImport(
         // Find the node of that one machine: from the host list or map, or else from the plug, or else by a guess.
         var targets = nodes.FindAll(listedHosts.Length > 0 ? listedHosts : namedHosts);
         if (targets.Count > 1 && (plug is null || hostMap.Count == 0))
-            ledger.Add(_id, ImportImpact.Fencing, $"{_id} switches one machine for several nodes: limit 'targets'");
+            ledger.AddRemark(
+                _id, ImportImpact.Fencing, $"{_id} switches one machine for several nodes: limit 'targets'");
         if (namedHosts.Length > 0) return targets;
         if (nodes.Find(plug) is { } node) return NodeSet.Of(node);
 
@@ -228,9 +230,9 @@ internal sealed class DeviceImport(
     {
         var delaysByTarget = new TimeSpan[nodes.All.Count];
         var maxDelay = _parameters.ConsumeDuration("pcmk_delay_max");
-        var text = _parameters.Consume(DelayBase) ?? "0";
+        var delayBaseText = _parameters.Consume(DelayBase) ?? "0";
         // The value is either a map from nodes to delays, or one delay for all targets, which gets the empty name.
-        foreach (var (name, value) in text.Contains(':') ? HostMap.Read(text) : [("", text)])
+        foreach (var (name, value) in delayBaseText.Contains(':') ? HostMap.Read(delayBaseText) : [("", delayBaseText)])
         {
             var isForAllTargets = name == "";
             var targets = isForAllTargets ? device.Targets : device.Targets & nodes.FindAll([name]);

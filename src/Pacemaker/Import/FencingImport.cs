@@ -82,7 +82,7 @@ internal sealed class FencingImport(
     private void OmitContainerOptions(ResourceDefinition container)
     {
         foreach (var set in container.Meta)
-            ledger.Omit(
+            ledger.ReportOmitted(
                 set, ImportImpact.Cosmetic, $"the options of {container.Id} are left out: every node can use a device");
     }
 
@@ -123,7 +123,8 @@ internal sealed class FencingImport(
         }
 
         foreach (var element in unusedLevels.Select(level => level.Element))
-            ledger.Omit(element, ImportImpact.Fencing, $"the level {element.Id} is left out: it applies to no node");
+            ledger.ReportOmitted(
+                element, ImportImpact.Fencing, $"the level {element.Id} is left out: it applies to no node");
         return topology;
     }
 
@@ -145,7 +146,7 @@ internal sealed class FencingImport(
         var canAllFenceNode = usableDevices.Count == deviceIds.Count;
         if (canAllFenceNode && usableDevices.Count is > 0 and <= FencingLevel.MaxDevices)
             return new(node, usableDevices);
-        ledger.Add(
+        ledger.AddRemark(
             sameIndexLevels[0].Element, ImportImpact.Fencing,
             $"the level {sameIndexLevels[0].Element.Id} is left out: it needs 1 to {FencingLevel.MaxDevices} "
             + $"devices that all "

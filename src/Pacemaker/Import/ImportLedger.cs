@@ -56,23 +56,23 @@ internal sealed class ImportLedger(string file, CibTree tree)
 
     /// <summary>Adds a remark at the line of its source, or at the start of the CIB if that is unknown.</summary>
     /// <param name="source">An element, its id, or an object read from it. See <see cref="FindElement"/>.</param>
-    public void Add(object? source, ImportImpact impact, string message) =>
-        Add(file, (FindElement(source) ?? tree.Root).Line, impact, message);
+    public void AddRemark(object? source, ImportImpact impact, string message) =>
+        AddRemark(file, (FindElement(source) ?? tree.Root).Line, impact, message);
 
-    public void Add(CorosyncSection section, string key, ImportImpact impact, string message) =>
-        Add(section.File, section.Lines.GetValueOrDefault(key, section.Line), impact, message);
+    public void AddRemark(CorosyncSection section, string key, ImportImpact impact, string message) =>
+        AddRemark(section.File, section.Lines.GetValueOrDefault(key, section.Line), impact, message);
 
     /// <summary>Adds a remark about a weakness that the Pacemaker cluster has too.</summary>
     public void AddInherited(object source, ImportImpact impact, string message)
     {
-        Add(source, impact, message);
+        AddRemark(source, impact, message);
         _remarks[^1] = _remarks[^1] with { IsInherited = true };
     }
 
     /// <summary>Adds a remark about a value that the files lack and that the import has guessed.</summary>
     public void AddAssumption(object? source, ImportImpact impact, string message)
     {
-        Add(source, impact, message);
+        AddRemark(source, impact, message);
         _remarks[^1] = _remarks[^1] with { IsAssumption = true };
     }
 
@@ -81,14 +81,14 @@ internal sealed class ImportLedger(string file, CibTree tree)
     /// </summary>
     public void AddTimeoutRemark(CibElement? operation, string resource, ImportImpact impact, string message)
     {
-        Add(operation ?? FindElement(resource), impact, message);
+        AddRemark(operation ?? FindElement(resource), impact, message);
         _remarks[^1] = _remarks[^1] with { NamesDefaultTimeout = operation is null };
     }
 
     /// <summary>Reports that an element is left out. This one remark covers everything inside the element.</summary>
-    public void Omit(object source, ImportImpact impact, string message)
+    public void ReportOmitted(object source, ImportImpact impact, string message)
     {
-        Add(source, impact, message);
+        AddRemark(source, impact, message);
         if (FindElement(source) is { } element) _omitted.Add(element);
     }
 
@@ -118,18 +118,18 @@ internal sealed class ImportLedger(string file, CibTree tree)
         return (isSecret ? name : $"{name}={value.ReplaceLineEndings(" ")}") + owner;
     }
 
-    private void Add(string path, int line, ImportImpact impact, string message) =>
+    private void AddRemark(string path, int line, ImportImpact impact, string message) =>
         _remarks.Add(new ImportRemark(path, line, message) { Impact = impact });
 
     private void ReportUnconsumed(CorosyncSection section)
     {
         var defaultImpact = section.Name == SbdImport.SectionName ? ImportImpact.Fencing : ImportImpact.Quorum;
         if (section.IsUnclosed)
-            Add(
+            AddRemark(
                 section.File, section.Line, defaultImpact,
                 $"'{section.Name}' has no closing brace, so settings may be missing: check that the file is complete");
         foreach (var line in section.SkippedLines)
-            Add(
+            AddRemark(
                 section.File,
                 line,
                 defaultImpact,
@@ -138,7 +138,7 @@ internal sealed class ImportLedger(string file, CibTree tree)
         // Leftovers names a section of corosync.conf as "{section}", and an element of the CIB as "<element>".
         foreach (var (key, value) in section.Values.Where(each => !section.ConsumedKeys.Contains(each.Key)))
             if (Leftovers.Classify($"{{{section.Name}}}", key, value, defaultImpact) is var (impact, reason))
-                Add(section, key, impact, $"{key} of '{section.Name}' is left out: {reason}");
+                AddRemark(section, key, impact, $"{key} of '{section.Name}' is left out: {reason}");
     }
 
     /// <summary>Reports the unconsumed elements, attributes and pairs in a subtree of the CIB.</summary>
@@ -161,7 +161,7 @@ internal sealed class ImportLedger(string file, CibTree tree)
             // An empty list of access rights loses nothing.
             if (element is { Name: "acls", UnmarkedChildren: [] }) return;
             if (Leftovers.Classify($"<{parent.Name}>", element.Name, "", defaultImpact) is var (impact, reason))
-                Add(element, impact, $"<{element.Name}> in <{parent.Name}> is left out: {reason}");
+                AddRemark(element, impact, $"<{element.Name}> in <{parent.Name}> is left out: {reason}");
             return;
         }
 
@@ -172,10 +172,10 @@ internal sealed class ImportLedger(string file, CibTree tree)
         foreach (var (name, value, line, use) in element.UnreadAttributes)
         {
             if (use == CibUse.Invalid)
-                Add(file, line, defaultImpact,
+                AddRemark(file, line, defaultImpact,
                     $"{DescribeSetting(name, value, element)} is left out: Ocf has no such value");
             else if (Leftovers.Classify($"<{element.Name}>", name, value, defaultImpact) is var (impact, reason))
-                Add(file, line, impact, $"{DescribeSetting(name, value, element)} is left out: {reason}");
+                AddRemark(file, line, impact, $"{DescribeSetting(name, value, element)} is left out: {reason}");
         }
 
         foreach (var child in element.UnmarkedChildren) ReportUnconsumed(child, defaultImpact);
@@ -198,13 +198,13 @@ internal sealed class ImportLedger(string file, CibTree tree)
         (ImportImpact Impact, string Why)? classification;
         if (value is null || _overridden.Contains(pair))
             classification = (ImportImpact.Cosmetic, "it is overridden or applies to nothing, in Pacemaker too");
-        else if (set.Child("rule") is not null)
+        else if (set.ReadChild("rule") is not null)
             classification = (
                 Attributes.InferImpact(name, defaultImpact), "only a location can depend on the node or the date here");
         else classification = Leftovers.Classify(context, name, value, defaultImpact);
 
         // A null classification means that the pair is harmless, and does not match this pattern.
         if (classification is var (impact, reason))
-            Add(pair, impact, $"{DescribeSetting(name, value ?? "", pair)} is left out: {reason}");
+            AddRemark(pair, impact, $"{DescribeSetting(name, value ?? "", pair)} is left out: {reason}");
     }
 }

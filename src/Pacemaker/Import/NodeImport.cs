@@ -42,7 +42,7 @@ internal sealed class NodeImport
             AddUnlisted(node, hasNodeList: listed.Count > 0, hasCorosyncFile: corosync is not null);
         foreach (var each in connections) AddRemote(each, input.Nodes.FirstOrDefault(node => node.Name == each.Id));
         foreach (var node in nodesWithoutConnection.Where(each => each.Kind != NodeKind.Member))
-            ledger.Omit(
+            ledger.ReportOmitted(
                 node, ImportImpact.Placement,
                 $"the remote node {node.Name} is left out: no ocf:pacemaker:remote has it");
     }
@@ -140,7 +140,7 @@ internal sealed class NodeImport
                 unmatched.Remove(node);
                 // Ask the user to check a guess, and a match whose name in corosync.conf differs from the CIB's.
                 if (isGuess || !NodeName.Same(node.Name, section["name"] ?? node.Name))
-                    _ledger.Add(
+                    _ledger.AddRemark(
                         section, "name", ImportImpact.Setup,
                         $"{section["name"] ?? section["ring0_addr"]} is taken to be the CIB's {node.Name}: check that");
             }
@@ -158,7 +158,7 @@ internal sealed class NodeImport
         if (!AddressText.IsHost(address))
         {
             address = NextPlaceholderAddress;
-            _ledger.Add(
+            _ledger.AddRemark(
                 section, "ring0_addr", ImportImpact.Setup, $"the IP address of {name} is not known: replace {address}");
         }
 
@@ -173,12 +173,12 @@ internal sealed class NodeImport
     private void AddUnlisted(NodeDefinition node, bool hasNodeList, bool hasCorosyncFile)
     {
         if (hasNodeList)
-            _ledger.Add(
+            _ledger.AddRemark(
                 node, ImportImpact.Quorum,
                 $"corosync.conf lacks {node.Name}, which has a vote here: remove the node, or replace "
                 + $"{NextPlaceholderAddress}");
         else
-            _ledger.Add(
+            _ledger.AddRemark(
                 node, ImportImpact.Setup,
                 $"the address of {node.Name} is not known: replace {NextPlaceholderAddress}"
                 + (hasCorosyncFile ? "" : ", or give corosync.conf too"));
@@ -193,12 +193,12 @@ internal sealed class NodeImport
         foreach (var key in (string[])["port", "reconnect_interval"])
             parameters.AddRemark(key, ImportImpact.Operation, "is left out: a remote node connects by itself here");
         foreach (var each in connection.Operations)
-            _ledger.Omit(
+            _ledger.ReportOmitted(
                 each, ImportImpact.Operation, $"the operations of {name} are left out: heartbeats watch a remote node");
         if (!AddressText.IsHost(address))
         {
             address = NextPlaceholderAddress;
-            _ledger.Add(name, ImportImpact.Setup, $"the address of {name} is not known: replace {address}");
+            _ledger.AddRemark(name, ImportImpact.Setup, $"the address of {name} is not known: replace {address}");
         }
 
         Add(node, new NodeConfiguration(name, Votes: 0, address) { IsRemote = true });
@@ -211,7 +211,7 @@ internal sealed class NodeImport
         var name = NameSanitizer.Sanitize(node.Name);
         var attributes = new Attributes(_ledger, source?.Attributes ?? []);
         if (name != node.Name)
-            _ledger.Add(
+            _ledger.AddRemark(
                 source, ImportImpact.Setup,
                 $"{node.Name} is called {name} here: {NameSanitizer.ExplainChange(node.Name)}");
         // A node's score matters only when planning from a CIB, so it need not be reported as left out.

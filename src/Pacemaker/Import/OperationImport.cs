@@ -87,7 +87,7 @@ internal sealed class OperationImport(
 
         // The agent pgsqlms needs on-fail=demote on its monitor. Add that if the CIB lacks it.
         if (!isPromotable || !AgentNeeds.LacksDemote(resource)) return resource;
-        ledger.Add(
+        ledger.AddRemark(
             definition.Id, ImportImpact.Operation,
             $"the monitor of {definition.Id} got on-fail=demote: {AgentNeeds.DemoteReason}");
         return resource with { OnFail = resource.OnFail with { Monitor = OnFail.Demote } };
@@ -107,7 +107,7 @@ internal sealed class OperationImport(
     /// </summary>
     private List<Operation> ReadOperations(ResourceDefinition definition, string[] actions)
     {
-        var used = new List<Operation>();
+        var retained = new List<Operation>();
         foreach (var each in definition.Operations)
         {
             var operation = ReadOperation(each, definition);
@@ -117,17 +117,19 @@ internal sealed class OperationImport(
             var isNeverCalled =
                 !actions.Contains(each.Name) || (each.Role == Role.Promoted && !actions.Contains("promote"));
             var isDuplicate =
-                each.IntervalMs == 0 && used.Exists(other => other.Source.IntervalMs == 0 && other.Name == each.Name);
+                each.IntervalMs == 0
+                    && retained.Exists(other => other.Source.IntervalMs == 0 && other.Name == each.Name);
             if (isDisabled)
-                ledger.Omit(each, ImportImpact.Cosmetic, $"{description} is left out: it is disabled");
+                ledger.ReportOmitted(each, ImportImpact.Cosmetic, $"{description} is left out: it is disabled");
             else if (isRecurring && each.Name != "monitor")
-                ledger.Omit(
+                ledger.ReportOmitted(
                     each, ImportImpact.Operation, $"{description} is left out: only a monitor has an interval here");
             else if (isNeverCalled)
-                ledger.Omit(each, ImportImpact.Cosmetic, $"{description} is left out: the cluster never calls it");
+                ledger.ReportOmitted(
+                    each, ImportImpact.Cosmetic, $"{description} is left out: the cluster never calls it");
             else if (isDuplicate)
-                ledger.Omit(each, ImportImpact.Operation, $"{description} is left out: it is defined twice");
-            else used.Add(operation);
+                ledger.ReportOmitted(each, ImportImpact.Operation, $"{description} is left out: it is defined twice");
+            else retained.Add(operation);
 
             // Keep the ledger from reporting these attributes as unknown. The role of a non-recurring operation needs
             // no translation, and ChooseOnFail reads on-fail for the actions that have a response to failures.
@@ -136,10 +138,10 @@ internal sealed class OperationImport(
         }
 
         // A reload is not implied: its timeout counts only if the CIB configures one.
-        var implied = actions.Except(["reload", "reload-agent", .. used.Select(each => each.Name)]);
+        var implied = actions.Except(["reload", "reload-agent", .. retained.Select(each => each.Name)]);
         var impliedDefinitions = implied.Select(action => new OperationDefinition(
             Id: "", action, IntervalMs: 0, Role.Unknown, Enabled: true, OnFail: null, Timeout: null, Meta: []));
-        return [.. used, .. impliedDefinitions.Select(each => ReadOperation(each, definition))];
+        return [.. retained, .. impliedDefinitions.Select(each => ReadOperation(each, definition))];
     }
 
     private Operation ReadOperation(OperationDefinition source, ResourceDefinition definition)
@@ -154,7 +156,7 @@ internal sealed class OperationImport(
         };
         var element = ledger.FindElement(source);
         var ownTimeout =
-            element?.Value("timeout", CibValue.ParseTimeout) ?? CibValue.ParseTimeout(source.Timeout ?? "");
+            element?.ParseAttribute("timeout", CibValue.ParseTimeout) ?? CibValue.ParseTimeout(source.Timeout ?? "");
         return new Operation(
             source, element, meta,
             meta.GetOwnValueOrConsume(ownTimeout, "timeout", CibValue.ParseTimeout) ?? defaultTimeout);
@@ -182,7 +184,7 @@ internal sealed class OperationImport(
 
         var additional = WithoutRoleDuplicates([.. recurring.Except(mainMonitors)]);
         foreach (var each in additional.Skip(WatchOptions.MaxMonitors))
-            ledger.Omit(
+            ledger.ReportOmitted(
                 each.Source, ImportImpact.Operation,
                 $"{each.Source.Id} is left out: a resource has at most {WatchOptions.MaxMonitors} further monitors");
         var additionalMonitors = additional.Take(WatchOptions.MaxMonitors).Select(each => new RecurringMonitor(
@@ -199,7 +201,7 @@ internal sealed class OperationImport(
         var watchesUnpromoted = mainMonitors.Exists(each => each.Source.Role != Role.Promoted);
         var watchesBothRoles = watchesPromoted && watchesUnpromoted;
         if (mainMonitors.Find(HasCloneRole) is { } roleMonitor && !watchesBothRoles)
-            ledger.Add(
+            ledger.AddRemark(
                 roleMonitor.Source, ImportImpact.Cosmetic,
                 $"the monitor {roleMonitor.Source.Id} watches all roles here, not only {roleMonitor.Source.Role}");
     }
@@ -227,7 +229,7 @@ internal sealed class OperationImport(
             && promoted.Interval - other.Interval <= IntervalTolerance;
     }
 
-    private void ReportMerged(Operation monitor) => ledger.Add(
+    private void ReportMerged(Operation monitor) => ledger.AddRemark(
         monitor.Source, ImportImpact.Cosmetic,
         $"the monitor {monitor.Source.Id} is merged with that of nearly the same interval");
 
@@ -235,7 +237,7 @@ internal sealed class OperationImport(
         monitor.Meta.ConsumeClampedInteger("OCF_CHECK_LEVEL", defaultValue: 0, min: 0, MaxCheckLevel);
 
     private static TimeSpan GetStartDelay(Operation monitor) =>
-        monitor.Consume("start-delay", CibValue.ParseDuration) ?? default;
+        monitor.ReadSetting("start-delay", CibValue.ParseDuration) ?? default;
 
     /// <summary>
     /// Returns the longest timeout of the operations that share one timeout in Ocf, and reports each timeout that
@@ -270,7 +272,7 @@ internal sealed class OperationImport(
     private OnFail ChooseOnFail(string action, List<Operation> operations, bool isPromotable)
     {
         var defaultResponse = action == "stop" ? OnFail.Fence : OnFail.Restart;
-        var configured = operations.ConvertAll(each => each.Consume("on-fail", CibValue.ParseEnum<OnFail>));
+        var configured = operations.ConvertAll(each => each.ReadSetting("on-fail", CibValue.ParseEnum<OnFail>));
         // The responses are ordered by severity.
         var response = configured.Where(each => each is { } value && IsSupported(value)).Max() ?? defaultResponse;
         // An administrator who ignores a failed stop does not want the node fenced for it.
@@ -287,7 +289,7 @@ internal sealed class OperationImport(
             // asks for a restart therefore needs no remark.
             var isRestartKept = ownResponse == OnFail.Restart && response == OnFail.Demote;
             if (ownResponse == response || isRestartKept) continue;
-            ledger.Add(
+            ledger.AddRemark(
                 operation.Source, response == OnFail.Fence ? ImportImpact.Fencing : ImportImpact.Placement,
                 $"on-fail={ownResponse} of {action} became {response}: ".ToLowerInvariant()
                     + ExplainChange(ownResponse));
@@ -329,7 +331,7 @@ internal sealed class OperationImport(
         /// Returns the XML attribute with this name or, if the element lacks it, the name-value pair from
         /// <see cref="Meta"/>. The ledger then counts the value as translated.
         /// </summary>
-        public T? Consume<T>(string name, Func<string, T?> parse) where T : struct =>
-            Meta.GetOwnValueOrConsume(Element?.Value(name, parse), name, parse);
+        public T? ReadSetting<T>(string name, Func<string, T?> parse) where T : struct =>
+            Meta.GetOwnValueOrConsume(Element?.ParseAttribute(name, parse), name, parse);
     }
 }

@@ -225,7 +225,7 @@ internal sealed partial class QuorumImport(
     }
 
     private void AddRemark(CorosyncSection section, string key, string message) =>
-        ledger.Add(section, key, ImportImpact.Quorum, message);
+        ledger.AddRemark(section, key, ImportImpact.Quorum, message);
 
     /// <summary>
     /// Matches one word of a command as Corosync splits it. The group <c>c</c> captures the word's characters, without

@@ -145,14 +145,15 @@ internal sealed class ResourceImport(
     private ResourceGroup WithoutMigration(ResourceGroup group, ResourceGroup reasonSource)
     {
         var id = _nameById.First(each => each.Value == group.Id).Key;
-        ledger.Add(id, ImportImpact.Placement, $"allow-migrate in {id} is left out: {reasonSource.MigrationObstacle}");
+        ledger.AddRemark(
+            id, ImportImpact.Placement, $"allow-migrate in {id} is left out: {reasonSource.MigrationObstacle}");
         return group with { Members = [.. group.Members.Select(member => member with { AllowsMigration = false })] };
     }
 
     private void AddClone(ResourceDefinition clone, ResourceDefinition inner)
     {
         foreach (var other in clone.Children.Skip(1))
-            ledger.Omit(other.Id, ImportImpact.Placement, $"{other.Id} is left out: a clone has one resource");
+            ledger.ReportOmitted(other.Id, ImportImpact.Placement, $"{other.Id} is left out: a clone has one resource");
         var meta = GetMetaAttributes([clone]);
         var isPromotable = meta.ConsumeBoolean("promotable", defaultValue: false);
         var isUnique = meta.ConsumeBoolean("globally-unique", defaultValue: false);
@@ -163,12 +164,13 @@ internal sealed class ResourceImport(
         // promoted instances becomes one that stays unpromoted.
         if (meta.ConsumeScore("clone-max", defaultValue: 1) == 0)
             group = group with { Started = false, StaysUnpromoted = false };
-        if (isPromotable && group.Started && ForbidsPromotion(meta)) group = group with { StaysUnpromoted = true };
+        if (isPromotable && group.Started && ConsumeIsPromotionForbidden(meta))
+            group = group with { StaysUnpromoted = true };
         if (isUnique) AddUniqueClone(UniqueImport.CreateClone(group, meta, nodes.All.Count, isPromotable), inner, meta);
         else Add(group);
     }
 
-    private static bool ForbidsPromotion(Attributes meta) =>
+    private static bool ConsumeIsPromotionForbidden(Attributes meta) =>
         meta.ConsumeScore(PromotedMaxOption, defaultValue: 1) == 0
         || meta.ConsumeScore(PromotedNodeMaxOption, defaultValue: 1) == 0;
 
@@ -219,7 +221,7 @@ internal sealed class ResourceImport(
             memberPath => memberPath[0].Class is not ("ocf" or "systemd" or "lsb" or "service"))?[0].Class;
         if (unsupportedClass is not null || memberPaths.Count == 0)
         {
-            ledger.Omit(outermostId, ImportImpact.Placement, $"{outermostId} is left out: "
+            ledger.ReportOmitted(outermostId, ImportImpact.Placement, $"{outermostId} is left out: "
                 + (unsupportedClass is null
                     ? "it is empty"
                     : $"agents of the class '{unsupportedClass}' are not supported yet"));
@@ -254,7 +256,7 @@ internal sealed class ResourceImport(
         var parameters = new Attributes(ledger, path.Select(each => each.Parameters));
         if (definition.Class != "ocf") ledger.FindElement(definition.Id)?.IgnoreAttributes("provider");
         if (definition.Type is "o2cb" or "clvm" or "clvmd")
-            ledger.Add(
+            ledger.AddRemark(
                 definition.Id, ImportImpact.Placement,
                 $"{definition.Id} may not start on a real node: its daemon is untested on Ocf's Corosync libraries");
         var resource = GetMetaAttributes(path).Consume(ResourceOptions.Meta, ResourceOptions.Defaults) with
@@ -279,7 +281,7 @@ internal sealed class ResourceImport(
         for (var attempt = 1; nodes.Find(name) is not null || !_reservedNames.Add(name); attempt++)
             name = NameSanitizer.Sanitize($"{id}-rsc{attempt}");
         if (name != id)
-            ledger.Add(
+            ledger.AddRemark(
                 id, ImportImpact.Setup,
                 $"{id} is called {name} here, also for its agent: {NameSanitizer.ExplainChange(id)}");
         return name;

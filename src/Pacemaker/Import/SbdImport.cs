@@ -81,7 +81,7 @@ internal sealed class SbdImport(
 
         var parameters = GetWatchdogParameters();
         var timeout = RaiseToMinimum(
-            wait, isPill: false,
+            wait, isPoisonPill: false,
             outcome => clusterProperties.AddRemark(WatchdogTimeoutOption, ImportImpact.Fencing, outcome));
         return new FencingDevice(
             Index: devices.Count, "watchdog", FencingDevice.WatchdogAgent, cluster.AllNodes, parameters, timeout,
@@ -104,9 +104,10 @@ internal sealed class SbdImport(
         var deviceParameters =
             hasDisk ? [new("disk", ChooseDisk(id, parameters))] : parameters.ConsumeAll(["disk", "device"]);
         var timeout = RaiseToMinimum(
-            wait, device.IsPoisonPill, outcome => ledger.Add(id, ImportImpact.Fencing, $"the wait of {id} {outcome}"));
+            wait, device.IsPoisonPill,
+            outcome => ledger.AddRemark(id, ImportImpact.Fencing, $"the wait of {id} {outcome}"));
         if (hasDisk)
-            ledger.Add(
+            ledger.AddRemark(
                 id, ImportImpact.Setup,
                 $"the msgwait of {id} is estimated as {TimeText.Write(wait)}: compare 'timeout' with 'sbd dump'");
 
@@ -148,12 +149,12 @@ internal sealed class SbdImport(
         : TimeSpan.FromSeconds((long)device.Timeout.TotalSeconds * 5 / 6);
 
     /// <summary>Raises a wait to the minimum that Ocf's watchdog fencing needs, and reports if it does so.</summary>
-    private TimeSpan RaiseToMinimum(TimeSpan wait, bool isPill, Action<string> report)
+    private TimeSpan RaiseToMinimum(TimeSpan wait, bool isPoisonPill, Action<string> report)
     {
         // The wait must last at least LeastTokens token timeouts. In a cluster with a witness, a plain watchdog must
         // also outlast the wait for that witness.
         var tokenMinimum = cluster.Timing.Token * WatchdogTimes.LeastTokens;
-        var minimum = !isPill && cluster.Quorum.Witness is { } witness
+        var minimum = !isPoisonPill && cluster.Quorum.Witness is { } witness
             ? WatchdogTimes.GetMinimumWaitWithWitness(witness, cluster.Timing)
             : tokenMinimum;
         if (wait >= minimum) return wait;
@@ -177,9 +178,9 @@ internal sealed class SbdImport(
         var disks = $"{parameters.Consume("devices|sbd_device")};{sbdSettings.Consume("SBD_DEVICE")}"
             .Split([';', ',', ' '], StringSplitOptions.RemoveEmptyEntries).Distinct().ToList();
         if (disks.Count > 1)
-            ledger.Add(
+            ledger.AddRemark(
                 id, ImportImpact.Fencing, $"{id} uses one disk here; left out: {string.Join(", ", disks.Skip(1))}");
-        ledger.Add(id, ImportImpact.Setup, disks is [var disk, ..]
+        ledger.AddRemark(id, ImportImpact.Setup, disks is [var disk, ..]
             ? $"{id} became a poison pill, which needs 17 MiB of zeros on {disk}: erase it once SBD has stopped"
             : $"the disk of {id} is not known: replace {PlaceholderDisk}, or give /etc/sysconfig/sbd too");
         return disks.FirstOrDefault(PlaceholderDisk);

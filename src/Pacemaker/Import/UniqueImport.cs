@@ -68,17 +68,17 @@ internal static class UniqueImport
     public static void ReportLosses(ResourceDefinition bundle, ContainerDefinition container, ImportLedger ledger)
     {
         foreach (var inner in bundle.Children)
-            ledger.Omit(
+            ledger.ReportOmitted(
                 inner.Id, ImportImpact.Placement,
                 $"{inner.Id} is left out: Ocf runs no agent inside a container; have the image or 'run_cmd' start it");
         if (container.PromotedMax > 0)
-            ledger.Add(
+            ledger.AddRemark(
                 bundle.Id, ImportImpact.Placement,
                 $"promoted-max={container.PromotedMax} of {bundle.Id} is left out: replicas have no roles here");
 
         // These two attributes only matter if the replicas have addresses, so they need no remark otherwise.
         if (container.FirstAddress is null)
-            ledger.FindElement(bundle.Id)?.Child("network")?.IgnoreAttributes("host-netmask", "host-interface");
+            ledger.FindElement(bundle.Id)?.ReadChild("network")?.IgnoreAttributes("host-netmask", "host-interface");
     }
 
     /// <summary>Builds the unique clone whose instances are the replicas of a bundle.</summary>
@@ -87,7 +87,7 @@ internal static class UniqueImport
     {
         var max = Math.Clamp(container.Replicas, 1, UniqueClone.MostInstances);
         if (max != container.Replicas)
-            ledger.Add(
+            ledger.AddRemark(
                 id, ImportImpact.Placement,
                 $"replicas={container.Replicas} of {id} became {max}: Ocf allows 1 to {UniqueClone.MostInstances}");
         return new UniqueClone(pattern, max, Math.Clamp(container.ReplicasPerHost, 1, max))

@@ -19,14 +19,15 @@ internal sealed class ConstraintLinks(Func<IEnumerable<string>, List<ModelResour
         if (order.Sets.Count == 0)
             yield return new(order, resolve([order.First]), order.FirstAction, resolve([order.Then]), order.ThenAction);
         foreach (var set in order.Sets.Where(each => each.Sequential))
-        foreach (var (first, then) in AdjacentPairs(set))
+        foreach (var (first, then) in GetAdjacentPairs(set))
             yield return new(order, [first], ActionOf(set), [then], ActionOf(set));
         foreach (var (set, next) in order.Sets.Zip(order.Sets.Skip(1)))
         {
             // Without RequireAll, the next set waits for any one resource of this set. No particular resource is then
             // certain to be waited for, unless the set has only one.
             if (set.RequireAll || resolve(set.Resources).Count == 1)
-                yield return new(order, TrailingResources(set), ActionOf(set), LeadingResources(next), ActionOf(next));
+                yield return new(
+                    order, GetTrailingResources(set), ActionOf(set), GetLeadingResources(next), ActionOf(next));
         }
     }
 
@@ -41,27 +42,28 @@ internal sealed class ConstraintLinks(Func<IEnumerable<string>, List<ModelResour
                 colocation, colocation.Score, resolve([colocation.Dependent]), colocation.DependentRole,
                 resolve([colocation.Primary]), colocation.PrimaryRole);
         foreach (var set in colocation.Sets.Where(each => each.Sequential))
-        foreach (var (primary, dependent) in AdjacentPairs(set))
+        foreach (var (primary, dependent) in GetAdjacentPairs(set))
             yield return new(colocation, set.Score ?? colocation.Score, [dependent], set.Role, [primary], set.Role);
         foreach (var (set, next) in colocation.Sets.Zip(colocation.Sets.Skip(1)))
             yield return new(
-                colocation, colocation.Score, LeadingResources(set), set.Role, TrailingResources(next), next.Role);
+                colocation, colocation.Score, GetLeadingResources(set), set.Role, GetTrailingResources(next),
+                next.Role);
     }
 
     private static string ActionOf(ResourceSet set) => set.Action ?? "start";
 
-    private IEnumerable<(ModelResource, ModelResource)> AdjacentPairs(ResourceSet set)
+    private IEnumerable<(ModelResource, ModelResource)> GetAdjacentPairs(ResourceSet set)
     {
         var members = resolve(set.Resources);
         return members.Zip(members.Skip(1));
     }
 
     /// <summary>Returns the first resource of a sequential set, or all resources of any other set.</summary>
-    private ModelResource[] LeadingResources(ResourceSet set) =>
+    private ModelResource[] GetLeadingResources(ResourceSet set) =>
         [.. resolve(set.Resources).Take(set.Sequential ? 1 : int.MaxValue)];
 
     /// <summary>Returns the last resource of a sequential set, or all resources of any other set.</summary>
-    private ModelResource[] TrailingResources(ResourceSet set) =>
+    private ModelResource[] GetTrailingResources(ResourceSet set) =>
         [.. resolve(set.Resources).TakeLast(set.Sequential ? 1 : int.MaxValue)];
 }
 

@@ -14,8 +14,8 @@ internal static partial class PcsCommands
     {
         var (positionalWords, flags) = PcsFlags.Split(allWords);
         var words = new CibStatement(positionalWords);
-        var text = string.Join(' ', positionalWords.Skip(1).Select(each => each.Text));
-        if (NonConfiguringCommandPattern().IsMatch(text)) return false;
+        var commandText = string.Join(' ', positionalWords.Skip(1).Select(each => each.Text));
+        if (NonConfiguringCommandPattern().IsMatch(commandText)) return false;
         var dryRunFlag = flags.Consume("--help") ?? flags.Consume("--simulate");
         if (dryRunFlag is not null) return false;
         var subject = words.Take("a command");
@@ -32,16 +32,16 @@ internal static partial class PcsCommands
         var typographicWord =
             allWords.Find(word => word.Text.Any(PastedText.IsTypographic) && word.Name != "description");
         if (typographicWord is not null)
-            throw typographicWord.Fault("this word has a typographic quote or dash; write a plain one");
+            throw typographicWord.CreateFault("this word has a typographic quote or dash; write a plain one");
         try
         {
             if (!Dispatch(subject.Text, words, flags, draft))
-                throw subject.Fault("Ocf does not read it; use the output of 'pcs cluster cib' instead");
+                throw subject.CreateFault("Ocf does not read it; use the output of 'pcs cluster cib' instead");
         }
         catch (CibFault fault)
         {
             draft.AddRemark(allWords[0], impact, $"this command is left out: {fault.Problem}");
-            draft.HasLeftOut |= impact != ImportImpact.Operation;
+            draft.HasSkippedCommands |= impact != ImportImpact.Operation;
             return false;
         }
 

@@ -51,7 +51,7 @@ internal sealed partial class PcsConfig
             draft.GetOrAddDefaultSet("crm_config", name).SetPairs(name.WithText($"cluster-name={name.Text}"));
         // The text may also contain pasted pcs commands. They are not applied, so warn about each.
         var commandLines =
-            PastedText.Lines(text).Index().Where(line => PcsScript.Recognizes(line.Item, includeCommented: true));
+            PastedText.SplitLines(text).Index().Where(line => PcsScript.Recognizes(line.Item, includeCommented: true));
         foreach (var (index, _) in commandLines)
             draft.AddRemark(
                 new CibWord(Text: "", index + 1, Column: 1, UnquotedLength: 0),
@@ -80,7 +80,7 @@ internal sealed partial class PcsConfig
         "Node Utilization" => (Placement, each => ReadNodeAttributes(each, "utilization")),
         "Tags" => (Placement, ReadTags),
         "Quorum" => (Quorum, ReadQuorum),
-        _ => PcsConfigConstraints.KindOf(line) is { } kind
+        _ => PcsConfigConstraints.GetElementName(line) is { } kind
             ? (Placement, new PcsConfigConstraints(_draft, kind).Read)
             : null,
     };
@@ -110,7 +110,7 @@ internal sealed partial class PcsConfig
             .Concat(_draft.Section("resources").Descendants("utilization"));
         if (attributeUsers.FirstOrDefault() is { } firstUser)
             _draft.AddRemark(
-                CibWord.SourceOf(firstUser), Setup,
+                CibWord.FindSourceWord(firstUser), Setup,
                 "'pcs config' prints no attributes or capacities of nodes; if they have permanent ones, append the "
                 + "output of 'pcs node attribute' and 'pcs node utilization'");
     }
@@ -185,9 +185,9 @@ internal sealed partial class PcsConfig
         {
             // The text is "ID" or "ID (NAME=VALUE)".
             var parts = line.Rest.Text.Split(" (", 2);
-            var element = line.Rest.Element(kind, ("id", parts[0]));
+            var element = line.Rest.CreateElement(kind, ("id", parts[0]));
             // Set NAME=VALUE, without its closing parenthesis, as an attribute of the element.
-            if (parts is [_, [.. var option, ')']]) line.Rest.WithText(option).SetOn(element);
+            if (parts is [_, [.. var option, ')']]) line.Rest.WithText(option).SetAsAttributeOn(element);
             foreach (var each in line.Consume("Path", "Value"))
                 element.SetAttributeValue(each.Label.ToLowerInvariant(), each.Rest.Text);
             PcsConfigResources.ReadAttributeSets(line, element);
@@ -215,8 +215,8 @@ internal sealed partial class PcsConfig
         // A tag is a line with only its id, and each line below it is the id of a tagged resource.
         foreach (var line in section.Consume(each => each is { Label: "", Children: [_, ..] }))
         {
-            var tag = _draft.Add(_draft.Section("tags"), line.Whole.Element("tag", ("id", line.Whole.Text)));
-            tag.Add(line.Consume("").Select(each => each.Whole.Element("obj_ref", ("id", each.Whole.Text))));
+            var tag = _draft.Add(_draft.Section("tags"), line.Whole.CreateElement("tag", ("id", line.Whole.Text)));
+            tag.Add(line.Consume("").Select(each => each.Whole.CreateElement("obj_ref", ("id", each.Whole.Text))));
         }
     }
 

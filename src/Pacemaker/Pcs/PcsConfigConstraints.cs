@@ -17,11 +17,11 @@ namespace Ocf.Pacemaker;
 /// </para>
 /// </remarks>
 /// <param name="draft">Receives the constraints.</param>
-/// <param name="kind">The CIB element name of the section's constraints.</param>
-internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
+/// <param name="elementName">The CIB element name of the section's constraints.</param>
+internal sealed class PcsConfigConstraints(PcsDraft draft, string elementName)
 {
     /// <summary>Returns the CIB element name for a heading of constraints, or null for any other line.</summary>
-    public static string? KindOf(PcsLine line) => line.Label.Split(' ') switch
+    public static string? GetElementName(PcsLine line) => line.Label.Split(' ') switch
     {
         ["Location", .., "Constraints"] => "rsc_location",
         ["Colocation", .., "Constraints"] => "rsc_colocation",
@@ -32,10 +32,10 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
 
     public static XElement ParseRule(PcsLine line)
     {
-        var rule = ApplyOptions(line, line.SplitWords(), line.Whole.Element("rule"));
+        var rule = ApplyOptions(line, line.SplitWords(), line.Whole.CreateElement("rule"));
         var operands = line.Consume("Rule", "Expression");
         rule.Add(operands.Select(each => each.Label == "Rule" ? ParseRule(each) : ParseExpression(each)));
-        return rule.HasElements ? rule : throw line.Whole.Fault("no expression is indented below this rule");
+        return rule.HasElements ? rule : throw line.Whole.CreateFault("no expression is indented below this rule");
     }
 
     /// <summary>
@@ -55,7 +55,8 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
     private void ReadSentence(PcsLine line)
     {
         var words = line.SplitWords();
-        if (ParseSentence(words, line.Whole.Element(kind)) is { } constraint) AddConstraint(line, words, constraint);
+        if (ParseSentence(words, line.Whole.CreateElement(elementName)) is { } constraint)
+            AddConstraint(line, words, constraint);
         else line.IsRead = false;
     }
 
@@ -64,7 +65,7 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
         var words = line.SplitWords();
         // The ranges of a date specification follow in a child line, so the line itself has no expression to parse.
         var expression = line.Children.Exists(each => each.Label == "Date Spec")
-            ? line.Whole.Element("date_expression", ("operation", "date_spec"))
+            ? line.Whole.CreateElement("date_expression", ("operation", "date_spec"))
             : words.TakeExpression();
         // In "in_range START to duration (id:ID)", the id belongs to the expression, so remove it from the child.
         expression.Elements().Attributes("id").Remove();
@@ -78,7 +79,7 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
     private static XElement ApplyOptions(PcsLine line, CibStatement words, XElement element)
     {
         words.ParseOptions(element).WithOptions(line.ConsumePairs());
-        return words.Next is null ? element : throw words.Expected("an option, or the end of the line");
+        return words.Next is null ? element : throw words.CreateSyntaxFault("an option, or the end of the line");
     }
 
     private void AddConstraint(PcsLine line, CibStatement words, XElement constraint)
@@ -94,14 +95,14 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
     /// </summary>
     private XElement? ParseSentence(CibStatement words, XElement constraint)
     {
-        if (words.Next?.Is("set") == true) return words.ParseSets(constraint);
-        if (kind == "rsc_location") return ParseLocation(words, constraint);
-        ParseSide(kind == "rsc_order" ? "first" : "rsc");
-        if (kind == "rsc_ticket") return ParseTicket(words, constraint);
+        if (words.Next?.IsKeyword("set") == true) return words.ParseSets(constraint);
+        if (elementName == "rsc_location") return ParseLocation(words, constraint);
+        ParseSide(elementName == "rsc_order" ? "first" : "rsc");
+        if (elementName == "rsc_ticket") return ParseTicket(words, constraint);
 
         // An order reads "A then B", and a colocation "A with B".
-        if (words.TakeKeyword(kind == "rsc_order" ? "then" : "with") is null) return null;
-        ParseSide(kind == "rsc_order" ? "then" : "with-rsc");
+        if (words.TakeKeyword(elementName == "rsc_order" ? "then" : "with") is null) return null;
+        ParseSide(elementName == "rsc_order" ? "then" : "with-rsc");
         ParseUnlabelledKindOrScore(words, constraint);
         return constraint;
 
@@ -110,7 +111,7 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
         void ParseSide(string name)
         {
             // pcs omits an action that the CIB lacks. In Pacemaker the second action then defaults to the first.
-            if (kind == "rsc_order")
+            if (elementName == "rsc_order")
                 constraint.SetAttributeValue(
                     $"{name}-action", words.TakeAction(constraint.Attribute("first-action")?.Value ?? "start"));
             else if (words.Next?.Text is [>= 'A' and <= 'Z', ..])
@@ -126,7 +127,7 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
     /// </summary>
     private static XElement? ParseTicket(CibStatement words, XElement constraint)
     {
-        if (words.TakeAll(word => word.Is("depends", "on")) is [_, _] && words.TakeKeyword("ticket") is not null)
+        if (words.TakeAll(word => word.IsKeyword("depends", "on")) is [_, _] && words.TakeKeyword("ticket") is not null)
         {
             constraint.SetAttributeValue("ticket", words.Take("a ticket").Text);
             return constraint;
@@ -138,7 +139,7 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
     /// <summary>Early releases of pcs 0.9 print <c>(Mandatory)</c> and <c>(INFINITY)</c> without a label.</summary>
     private void ParseUnlabelledKindOrScore(CibStatement words, XElement constraint)
     {
-        if (kind == "rsc_order" && words.TakeKeyword("Mandatory", "Optional", "Serialize") is { } orderKind)
+        if (elementName == "rsc_order" && words.TakeKeyword("Mandatory", "Optional", "Serialize") is { } orderKind)
             constraint.SetAttributeValue("kind", orderKind.Text);
         else if (words.TakeIf(word => CibValue.ParseScore(word.Text) is not null) is { } score)
             constraint.SetAttributeValue("score", score.Text);
@@ -160,7 +161,7 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
         words.Require("with");
         words.Require("score");
         var score = words.Take("a score").Text;
-        location.SetAttributeValue("score", verb.Is("avoids") ? PcsElements.NegateScore(score) : score);
+        location.SetAttributeValue("score", verb.IsKeyword("avoids") ? PcsElements.NegateScore(score) : score);
         return location;
     }
 
@@ -176,7 +177,7 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
             {
                 var words = line.SplitWords();
                 var idOrNodeAttribute = (list.Label == "Constraint" ? "id" : "node", words.Take("a name").Text);
-                AddConstraint(line, words, line.Whole.Element(kind, resourceAttribute, idOrNodeAttribute));
+                AddConstraint(line, words, line.Whole.CreateElement(elementName, resourceAttribute, idOrNodeAttribute));
             }
         }
     }
@@ -184,20 +185,20 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
     private void ReadSets(PcsLine line)
     {
         var words = line.SplitWords();
-        var constraint = line.Whole.Element(kind, ("id", words.TakeIf(word => !word.IsPair)?.Text));
+        var constraint = line.Whole.CreateElement(elementName, ("id", words.TakeIf(word => !word.IsPair)?.Text));
         foreach (var each in line.Consume("Resource Set"))
         {
-            var set = each.Whole.Element("resource_set").WithOptions(each.ConsumePairs());
+            var set = each.Whole.CreateElement("resource_set").WithOptions(each.ConsumePairs());
             // The ids follow the label "Resources", and may continue in unlabelled lines below it.
             var members = each.Consume("Resources")
                 .SelectMany(list => list.Consume("").Prepend(list))
                 .SelectMany(list => list.SplitWords().TakeAll(_ => true))
                 .ToList();
-            set.Add(members.Select(member => member.Element("resource_ref", ("id", member.Text))));
+            set.Add(members.Select(member => member.CreateElement("resource_ref", ("id", member.Text))));
             constraint.Add(set);
 
             // Some versions of pcs sort a set by name when they print it, so a sorted set may have lost its real order.
-            var doesOrderMatter = kind is "rsc_order" or "rsc_colocation" && members.Count > 1
+            var doesOrderMatter = elementName is "rsc_order" or "rsc_colocation" && members.Count > 1
                 && CibValue.ParseBoolean(set.AttributeText("sequential")) != false;
             var sortedMembers = members.OrderBy(member => member.Text, StringComparer.Ordinal);
             if (doesOrderMatter && members.SequenceEqual(sortedMembers))

@@ -26,15 +26,15 @@ internal sealed class PcsConfigResources(PcsDraft draft)
             var kind = line.Label == "Resource" ? "primitive" : line.Label.ToLowerInvariant();
             var resource = words.ParseOptions(words.BeginElement(kind));
             draft.Add(container, resource);
-            if (words.Next is not null) throw words.Expected("the end of the line");
+            if (words.Next is not null) throw words.CreateSyntaxFault("the end of the line");
             ReadAttributeSets(line, resource);
             foreach (var list in line.Consume("Operations")) ReadOperations(list, resource.GetOrAddChild("operations"));
 
             // A group, clone or bundle has members. Only a bundle may be empty.
             if (kind == "primitive") continue;
-            if (kind == "bundle") ReadContainer(line, resource);
+            if (kind == "bundle") ReadBundleSettings(line, resource);
             else if (!line.Children.Exists(child => child.Label is "Resource" or "Group"))
-                throw line.Whole.Fault(
+                throw line.Whole.CreateFault(
                     $"no resource is indented below this {kind}; restore the indentation, or use 'pcs cluster cib'");
             ReadMembers(line, resource);
         }
@@ -66,7 +66,7 @@ internal sealed class PcsConfigResources(PcsDraft draft)
     public static XElement ReadAttributeSet(PcsLine line, string kind)
     {
         var (id, pairs) = line.ParseNameAndPairs();
-        var set = line.Whole.Element(kind, ("id", id?.Text));
+        var set = line.Whole.CreateElement(kind, ("id", id?.Text));
         set.Add(line.Consume("Rule").Select(PcsConfigConstraints.ParseRule));
 
         // Without an id, this is the old layout, whose pairs are the attributes. After an id, they are set options.
@@ -80,21 +80,21 @@ internal sealed class PcsConfigResources(PcsDraft draft)
     /// Reads a resource's operations. The old layout has one per line, starting on the label's line. The new one has a
     /// block for each.
     /// </summary>
-    private static void ReadOperations(PcsLine list, XElement operations)
+    private static void ReadOperations(PcsLine operationsLine, XElement operations)
     {
-        var childLines = list.Consume(_ => true);
-        var hasOperationAfterLabel = list.Rest.Text != "";
-        var operationLines = hasOperationAfterLabel ? childLines.Prepend(list) : childLines;
+        var childLines = operationsLine.Consume(_ => true);
+        var hasOperationAfterLabel = operationsLine.Rest.Text != "";
+        var operationLines = hasOperationAfterLabel ? childLines.Prepend(operationsLine) : childLines;
         foreach (var line in operationLines)
         {
             var (name, pairs) = line.ParseNameAndPairs(hasId: true);
 
             // A block begins with "ACTION: ID", so its label is the action and its name is the id. In the old layout a
             // line reads "ACTION PAIR... (ID)", so its name is the action.
-            var isBlock = line != list && line.Label != "";
+            var isBlock = line != operationsLine && line.Label != "";
             if (isBlock && name is not null) pairs.Add(name.WithText($"id={name.Text}"));
             var action = isBlock ? line.Whole.WithText(line.Label) : name;
-            if (action is null) throw line.Rest.Fault("expected an action");
+            if (action is null) throw line.Rest.CreateFault("expected an action");
             var operation = PcsElements.CreateOperation(action, [.. pairs, .. line.ConsumePairs()]);
             ReadAttributeSets(line, operation);
             operations.Add(operation);
@@ -102,7 +102,7 @@ internal sealed class PcsConfigResources(PcsDraft draft)
     }
 
     /// <summary>Reads a bundle's container engine, network, and port and storage mappings.</summary>
-    private static void ReadContainer(PcsLine parent, XElement bundle)
+    private static void ReadBundleSettings(PcsLine parent, XElement bundle)
     {
         foreach (var line in parent.Consume("Docker", "Podman", "Rkt", "Network"))
             bundle.Add(ReadElement(line, line.Label.ToLowerInvariant()));
@@ -116,8 +116,8 @@ internal sealed class PcsConfigResources(PcsDraft draft)
         static XElement ReadElement(PcsLine line, string kind)
         {
             var (name, pairs) = line.ParseNameAndPairs(hasId: true);
-            if (name is not null) throw line.Rest.Fault("expected NAME=VALUE");
-            return line.Whole.Element(kind).WithOptions([.. pairs, .. line.ConsumePairs()]);
+            if (name is not null) throw line.Rest.CreateFault("expected NAME=VALUE");
+            return line.Whole.CreateElement(kind).WithOptions([.. pairs, .. line.ConsumePairs()]);
         }
     }
 }

@@ -24,8 +24,8 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
         else if (words.TakePhrase("order remove|delete")) RemoveResourcesFromOrders();
         else if (words.TakePhrase("colocation remove|delete")) RemoveColocation(ReadName(), ReadName());
         else if (words.TakePhrase("rule add")) AddRule(draft.Get(words.TakeName("a constraint"), "rsc_location"));
-        else if (words.TakePhrase("location add")) AddLocation(words.TakeName("an id"), TakeTarget());
-        else if (words.TakePhrase("location")) ApplyLocationCommand(TakeTarget());
+        else if (words.TakePhrase("location add")) AddLocation(words.TakeName("an id"), ReadLocationTarget());
+        else if (words.TakePhrase("location")) ApplyLocationCommand(ReadLocationTarget());
         else if (words.TakeKeyword("order", "colocation", "ticket") is { } kind) AddConstraintOfKind(kind);
         else return false;
 
@@ -47,22 +47,22 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
     private void AddConstraintOfKind(CibWord kind)
     {
         XElement constraint;
-        if (words.Next?.Is("set") == true) constraint = words.ParseSets(kind.Element($"rsc_{kind.Text}"));
-        else if (kind.Is("order")) constraint = ParseOrder(kind);
-        else if (kind.Is("ticket")) constraint = ParseTicket(words.Require("add"));
+        if (words.Next?.IsKeyword("set") == true) constraint = words.ParseSets(kind.CreateElement($"rsc_{kind.Text}"));
+        else if (kind.IsKeyword("order")) constraint = ParseOrder(kind);
+        else if (kind.IsKeyword("ticket")) constraint = ParseTicket(words.Require("add"));
         else constraint = ParseColocation(words.Require("add"));
 
-        if (kind.Is("colocation") && constraint.Attribute("score") is null)
+        if (kind.IsKeyword("colocation") && constraint.Attribute("score") is null)
             constraint.SetAttributeValue("score", Infinity);
         draft.AddConstraint(constraint);
     }
 
     private string ReadName() => words.TakeName("a name").Text;
 
-    private string? TakeScore() => words.TakeIf(word => CibValue.ParseScore(word.Text) is not null)?.Text;
+    private string? ReadOptionalScore() => words.TakeIf(word => CibValue.ParseScore(word.Text) is not null)?.Text;
 
     /// <summary>Reads the resource of a location, or <c>regexp%PATTERN</c>, as an XML attribute and value.</summary>
-    private (string Attribute, string Name) TakeTarget() => words.Take("a resource").Text.Split('%', 2) switch
+    private (string Attribute, string Name) ReadLocationTarget() => words.Take("a resource").Text.Split('%', 2) switch
     {
         ["regexp", var pattern] => ("rsc-pattern", pattern),
         var parts => ("rsc", parts[^1]),
@@ -72,8 +72,8 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
     private void AddLocation(CibWord id, (string, string) target)
     {
         var node = ReadName();
-        var score = TakeScore();
-        var location = id.Element("rsc_location", ("id", id.Text), target, ("node", node), ("score", score));
+        var score = ReadOptionalScore();
+        var location = id.CreateElement("rsc_location", ("id", id.Text), target, ("node", node), ("score", score));
         draft.AddConstraint(words.ParseOptions(location));
     }
 
@@ -81,13 +81,13 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
     private void ApplyLocationCommand((string Attribute, string Name) target)
     {
         var verb = words.Require("prefers", "avoids", "rule");
-        if (verb.Is("rule"))
+        if (verb.IsKeyword("rule"))
         {
-            draft.AddConstraint(AddRule(verb.Element("rsc_location", target)));
+            draft.AddConstraint(AddRule(verb.CreateElement("rsc_location", target)));
             return;
         }
 
-        if (words.Next is null) throw words.Expected("a node");
+        if (words.Next is null) throw words.CreateSyntaxFault("a node");
         foreach (var node in words.TakeAll(_ => true))
         {
             var score = node.IsPair ? node.Value : Infinity;
@@ -101,9 +101,9 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
                 .Where(each =>
                     each.AttributeText(target.Attribute) == target.Name && each.AttributeText("node") == node.Name)
                 .Remove();
-            draft.AddConstraint(node.Element(
+            draft.AddConstraint(node.CreateElement(
                 "rsc_location", target, ("node", node.Name),
-                ("score", verb.Is("avoids") ? PcsElements.NegateScore(score) : score)));
+                ("score", verb.IsKeyword("avoids") ? PcsElements.NegateScore(score) : score)));
         }
     }
 
@@ -121,7 +121,7 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
                 && CibValue.ParseScore(pair.Value) is null;
             if (pair.Name == "constraint-id") location.SetAttributeValue("id", pair.Value);
             else if (namesScoreAttribute) rule.SetAttributeValue("score-attribute", pair.Value);
-            else pair.SetOn(pair.Name == "resource-discovery" ? location : rule);
+            else pair.SetAsAttributeOn(pair.Name == "resource-discovery" ? location : rule);
         }
 
         var hasScore = rule.AttributeText("score") != "" || rule.AttributeText("score-attribute") != "";
@@ -139,7 +139,7 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
         words.Require("then");
         var thenAction = words.TakeAction();
         var then = ReadName();
-        return words.ParseOptions(sourceWord.Element(
+        return words.ParseOptions(sourceWord.CreateElement(
             "rsc_order", ("first-action", firstAction), ("first", first), ("then-action", thenAction), ("then", then)));
     }
 
@@ -155,9 +155,9 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
         var otherRole = words.TakeRole();
         var other = ReadName();
         var defaultRole = (role ?? otherRole) is null ? null : "Started";
-        return words.ParseOptions(sourceWord.Element(
+        return words.ParseOptions(sourceWord.CreateElement(
             "rsc_colocation", ("rsc", name), ("rsc-role", role ?? defaultRole), ("with-rsc", other),
-            ("with-rsc-role", otherRole ?? defaultRole), ("score", TakeScore())));
+            ("with-rsc-role", otherRole ?? defaultRole), ("score", ReadOptionalScore())));
     }
 
     private XElement ParseTicket(CibWord sourceWord)
@@ -166,7 +166,7 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
         var role = words.TakeRole();
         var resource = ReadName();
         return words.ParseOptions(
-            sourceWord.Element("rsc_ticket", ("ticket", ticket), ("rsc-role", role), ("rsc", resource)));
+            sourceWord.CreateElement("rsc_ticket", ("ticket", ticket), ("rsc-role", role), ("rsc", resource)));
     }
 
     /// <summary>Removes the colocations between two resources, in both directions.</summary>

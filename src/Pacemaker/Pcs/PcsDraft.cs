@@ -21,7 +21,7 @@ internal sealed class PcsDraft
     public HashSet<(CibWord Resource, string Check)> SkippedChecks { get; } = [];
 
     /// <summary>See <see cref="CibText.HasSkippedCommands"/>.</summary>
-    public bool HasLeftOut { get; set; }
+    public bool HasSkippedCommands { get; set; }
 
     /// <summary>Returns a section of the configuration, such as <c>resources</c>, and adds it if needed.</summary>
     public XElement Section(string name) => _configuration.GetOrAddChild(name);
@@ -64,8 +64,8 @@ internal sealed class PcsDraft
             element.SetAttributeValue("id", id);
         }
         else if (Find(id) is { } first)
-            throw CibWord.SourceOf(element)
-                .Fault($"'{id}' is defined twice, first in line {CibWord.SourceOf(first).Line}");
+            throw CibWord.FindSourceWord(element)
+                .CreateFault($"'{id}' is defined twice, first in line {CibWord.FindSourceWord(first).Line}");
 
         _elementsById[id] = element;
         parent.Add(element);
@@ -113,8 +113,8 @@ internal sealed class PcsDraft
         var parent = Section(section);
         if (parent.Elements().FirstOrDefault(each => each.Element("rule") is null) is { } existing) return existing;
         return section == "crm_config"
-            ? Add(parent, place.Element("cluster_property_set"), "cib-bootstrap-options")
-            : Add(parent, place.Element("meta_attributes"), $"{section}-meta_attributes");
+            ? Add(parent, place.CreateElement("cluster_property_set"), "cib-bootstrap-options")
+            : Add(parent, place.CreateElement("meta_attributes"), $"{section}-meta_attributes");
     }
 
     /// <summary>Completes the draft with missing nodes and ids, and returns the result of the import.</summary>
@@ -137,7 +137,7 @@ internal sealed class PcsDraft
             Booth = Setup.Booth,
             SkippedChecks = SkippedChecks,
             IsPartial = isPartial,
-            HasSkippedCommands = HasLeftOut,
+            HasSkippedCommands = HasSkippedCommands,
         };
     }
 }

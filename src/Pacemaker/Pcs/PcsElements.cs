@@ -14,7 +14,7 @@ internal static class PcsElements
     /// <summary>Sets each pair as an XML attribute of the element, and returns the element.</summary>
     public static XElement WithOptions(this XElement element, IEnumerable<CibWord> pairs)
     {
-        foreach (var pair in pairs) pair.SetOn(element);
+        foreach (var pair in pairs) pair.SetAsAttributeOn(element);
         return element;
     }
 
@@ -27,7 +27,7 @@ internal static class PcsElements
         foreach (var pair in pairs)
         {
             set.Elements("nvpair").Where(each => each.AttributeText("name") == pair.Name).Remove();
-            if (pair.Value != "") set.Add(pair.Element("nvpair", ("name", pair.Name), ("value", pair.Value)));
+            if (pair.Value != "") set.Add(pair.CreateElement("nvpair", ("name", pair.Name), ("value", pair.Value)));
         }
     }
 
@@ -40,9 +40,9 @@ internal static class PcsElements
     /// <summary>Builds an <c>op</c> element. A missing interval gets a default, which is marked as a guess.</summary>
     public static XElement CreateOperation(CibWord action, List<CibWord> pairs)
     {
-        var operation = action.Element("op", ("name", action.Name));
+        var operation = action.CreateElement("op", ("name", action.Name));
         foreach (var pair in pairs)
-            if (CrmResources.OperationOptions.Contains(pair.Name)) pair.SetOn(operation);
+            if (CrmResources.OperationOptions.Contains(pair.Name)) pair.SetAsAttributeOn(operation);
             else operation.SetPairsIn("instance_attributes", pair);
         if (operation.Attribute("interval") is not null) return operation;
         var interval = new XAttribute("interval", action.Name == "monitor" ? "60s" : "0s");
@@ -61,7 +61,7 @@ internal static class PcsElements
             ("attrib", [var name, var value]) => [("target-attribute", name), ("target-value", value)],
             _ => [("target", target)],
         };
-        return index.Element(
+        return index.CreateElement(
             "fencing-level",
             [.. targetAttributes, ("index", index.Text),
                 ("devices", string.Join(',', devices.Select(each => each.Text)))]);
@@ -106,21 +106,22 @@ internal static class PcsElements
     {
         while (words.TakeKeyword("set") is { } keyword)
         {
-            var set = keyword.Element("resource_set");
-            var members = words.TakeAll(word => !word.Is("set", "setoptions"));
-            if (members.TrueForAll(each => each.IsPair)) throw words.Expected("a resource");
+            var set = keyword.CreateElement("resource_set");
+            var setWords = words.TakeAll(word => !word.IsKeyword("set", "setoptions"));
+            if (setWords.TrueForAll(each => each.IsPair)) throw words.CreateSyntaxFault("a resource");
             // Suppose that the statement ends in "set a b id=s1 id=c1". pcs omits 'setoptions' if the constraint has no
             // options, so the first id is that of the set, and the second that of the constraint.
-            if (members is [.., { IsPair: true, Name: "id" }, { IsPair: true, Name: "id" } constraintId]
+            if (setWords is [.., { IsPair: true, Name: "id" }, { IsPair: true, Name: "id" } constraintId]
                 && words.Next is null)
             {
-                constraintId.SetOn(constraint);
-                members.RemoveAt(members.Count - 1);
+                constraintId.SetAsAttributeOn(constraint);
+                setWords.RemoveAt(setWords.Count - 1);
             }
 
             set.Add(
-                members.Where(each => !each.IsPair).Select(word => word.Element("resource_ref", ("id", word.Text))));
-            constraint.Add(set.WithOptions(members.Where(each => each.IsPair)));
+                setWords.Where(each => !each.IsPair)
+                    .Select(word => word.CreateElement("resource_ref", ("id", word.Text))));
+            constraint.Add(set.WithOptions(setWords.Where(each => each.IsPair)));
         }
 
         words.TakeKeyword("setoptions");

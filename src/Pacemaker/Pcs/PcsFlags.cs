@@ -35,9 +35,9 @@ internal sealed class PcsFlags
         for (var i = 0; i < allWords.Count; i++)
         {
             var word = allWords[i];
-            if (word.Is("--")) return ([.. words, .. allWords.Skip(i + 1)], flags);
+            if (word.IsKeyword("--")) return ([.. words, .. allWords.Skip(i + 1)], flags);
             // Join a flag and its value into one word, so that "--group web" becomes "--group=web".
-            if (word.Is(FlagsWithValue) && i + 1 < allWords.Count)
+            if (word.IsKeyword(FlagsWithValue) && i + 1 < allWords.Count)
             {
                 i++;
                 word = word.WithText($"{word.Text}={allWords[i].Text}");
@@ -48,7 +48,7 @@ internal sealed class PcsFlags
 
             // pcs 0.9 writes "pcs resource create … --clone a=b", where later versions have "clone a=b". Such a flag
             // becomes the positional keyword, so that the options after it stay attached to it.
-            var isKeywordFlag = word.Is("--clone", "--master") && words is [_, _, { Text: "create" }, ..];
+            var isKeywordFlag = word.IsKeyword("--clone", "--master") && words is [_, _, { Text: "create" }, ..];
             if (isKeywordFlag) words.Add(word.Slice("--".Length));
             else if (isPositional) words.Add(word);
             else if (!IgnoredFlags.Contains(word.Name)) flags.Unconsumed.Add(word);

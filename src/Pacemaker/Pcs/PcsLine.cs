@@ -57,7 +57,7 @@ internal sealed partial class PcsLine
 
             // The parent is the most recent line that is indented less, or else the heading.
             while (ancestors.Count > 1 && ancestors.Peek().Whole.Column >= line.Whole.Column) ancestors.Pop();
-            if (ancestors.Count > MaxDepth) throw line.Whole.Fault($"lines may be nested {MaxDepth} deep");
+            if (ancestors.Count > MaxDepth) throw line.Whole.CreateFault($"lines may be nested {MaxDepth} deep");
             ancestors.Peek().Children.Add(line);
             ancestors.Push(line);
         }
@@ -124,7 +124,7 @@ internal sealed partial class PcsLine
             end = pair.Index + pair.Length;
         }
 
-        if (end < text.Length) throw Rest.Slice(end).Fault("expected NAME=VALUE");
+        if (end < text.Length) throw Rest.Slice(end).CreateFault("expected NAME=VALUE");
         if (id.Success) pairs.Add(Rest.WithText($"id={id.Groups[1]}"));
         return (name.Success ? Rest.WithText(name.Value.Trim()) : null, pairs);
     }

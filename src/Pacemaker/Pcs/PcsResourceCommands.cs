@@ -56,7 +56,7 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
             var first = words.TakeName("a resource");
             var second = TakeId();
             // The syntax is 'master [ID] RESOURCE', but 'clone RESOURCE [ID]'.
-            var (inner, id) = kind.Is("master") && second is not null ? (second, first) : (first, second);
+            var (inner, id) = kind.IsKeyword("master") && second is not null ? (second, first) : (first, second);
             CloneExistingResource(draft.Get(inner, "primitive", "group"), TakeClone(kind, id));
         }
         else return false;
@@ -67,17 +67,17 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
     /// <summary>Adds a primitive, in the group, clone or bundle that the command names. Returns it.</summary>
     public XElement Create(CibWord id, CibWord agent, bool isDevice)
     {
-        var primitive = id.Element("primitive", ("id", id.Text));
+        var primitive = id.CreateElement("primitive", ("id", id.Text));
         var clone = default(XElement);
         var bundle = default(XElement);
         CrmResources.SetAgent(primitive, agent.WithText(GetImpliedPrefix(agent.Text, isDevice) + agent.Text));
         primitive.SetPairsIn("instance_attributes", words.TakePairs());
         var group = flags.Consume("--group");
         while (words.TakeKeyword(Keywords) is { } keyword)
-            if (keyword.Is("op")) primitive.GetOrAddChild("operations").Add(TakeOperations());
-            else if (keyword.Is("meta")) primitive.SetPairsIn(MetaAttributes, words.TakePairs());
-            else if (keyword.Is("group")) group = words.TakeName("a group");
-            else if (keyword.Is("bundle")) bundle = TakeResource("bundle");
+            if (keyword.IsKeyword("op")) primitive.GetOrAddChild("operations").Add(TakeOperations());
+            else if (keyword.IsKeyword("meta")) primitive.SetPairsIn(MetaAttributes, words.TakePairs());
+            else if (keyword.IsKeyword("group")) group = words.TakeName("a group");
+            else if (keyword.IsKeyword("bundle")) bundle = TakeResource("bundle");
             else clone = TakeClone(keyword, TakeId());
 
         // Apply --disabled to the outermost element that this command creates.
@@ -116,7 +116,7 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
     {
         var operations = primitive.GetOrAddChild("operations");
         var lacksMonitor = operations.Elements().All(each => each.AttributeText("name") != "monitor");
-        if (lacksMonitor) operations.Add(id.Element("op", ("name", "monitor"), ("interval", "60s")));
+        if (lacksMonitor) operations.Add(id.CreateElement("op", ("name", "monitor"), ("interval", "60s")));
         if (!usesDefaultOperations) return;
         // The real pcs would add the agent's advised operations, which are unknown here. Tell the user so, but only for
         // the first such resource, at which SkippedChecks is still empty.
@@ -139,7 +139,7 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         resource.SetPairsIn(resource.Name == "primitive" ? "instance_attributes" : MetaAttributes, words.TakePairs());
         var existingOperations = resource.Elements("operations").Elements().ToList();
         while (words.TakeKeyword("op", "meta") is { } keyword)
-            if (keyword.Is("meta")) resource.SetPairsIn(MetaAttributes, words.TakePairs());
+            if (keyword.IsKeyword("meta")) resource.SetPairsIn(MetaAttributes, words.TakePairs());
             else
                 foreach (var operation in TakeOperations())
                 {
@@ -161,7 +161,7 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
             .Where(each =>
                 each.AttributeText("name") == action.Text && pairs.All(pair => HasValue(each, pair.Name, pair.Value)));
         if (!found.Any())
-            throw action.Fault($"the resource has no such operation{DescribeMonitors(primitive)}");
+            throw action.CreateFault($"the resource has no such operation{DescribeMonitors(primitive)}");
         found.Remove();
     }
 
@@ -243,9 +243,9 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         var before = ReadNeighbour("before");
         var after = ReadNeighbour("after");
         if (members is [] || members.Exists(each => each.Parent?.Name.LocalName is not ("resources" or "group")))
-            throw id.Fault("a group needs primitives that are in no clone or bundle");
+            throw id.CreateFault("a group needs primitives that are in no clone or bundle");
         var group = draft.Find(id.Text) is null
-            ? draft.Add(Resources, id.Element("group", ("id", id.Text)))
+            ? draft.Add(Resources, id.CreateElement("group", ("id", id.Text)))
             : draft.Get(id, "group");
         Action<XElement> insert = group.Add;
         if (before is not null) insert = before.AddBeforeSelf;
@@ -265,7 +265,7 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
             if (name is null) return null;
             var found = draft.Get(name, "primitive");
             var isOtherMember = found.Parent?.AttributeText("id") == id.Text && !members.Contains(found);
-            return isOtherMember ? found : throw id.Fault($"'{side}' must name another member of this group");
+            return isOtherMember ? found : throw id.CreateFault($"'{side}' must name another member of this group");
         }
     }
 
@@ -275,25 +275,26 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         var group = TakeResource("group");
         var named = TakeResources("primitive");
         if (named.Find(each => each.Parent != group) is { } other)
-            throw words.Keyword.Fault($"'{other.AttributeText("id")}' is no member of '{group.AttributeText("id")}'");
+            throw words.Keyword
+                .CreateFault($"'{other.AttributeText("id")}' is no member of '{group.AttributeText("id")}'");
         foreach (var member in named is [] ? [.. group.Elements("primitive")] : named) Move(member, Resources.Add);
     }
 
     /// <summary>Reads the options of a clone, and returns its element, which is not in the draft yet.</summary>
     private XElement TakeClone(CibWord kind, CibWord? id)
     {
-        var clone = kind.Element(kind.Is("master") ? "master" : "clone", ("id", id?.Text));
+        var clone = kind.CreateElement(kind.IsKeyword("master") ? "master" : "clone", ("id", id?.Text));
         // The options may follow directly, or after the word 'meta'.
         clone.SetPairsIn(MetaAttributes, words.TakePairs());
         while (words.TakePhrase("meta")) clone.SetPairsIn(MetaAttributes, words.TakePairs());
-        if (kind.Is("promotable")) clone.SetPairsIn(MetaAttributes, kind.WithText("promotable=true"));
+        if (kind.IsKeyword("promotable")) clone.SetPairsIn(MetaAttributes, kind.WithText("promotable=true"));
         return clone;
     }
 
     private void WrapInClone(XElement inner, XElement clone)
     {
         if (inner.Ancestors().Any(each => each.Name.LocalName is "clone" or "master" or "bundle"))
-            throw words.Keyword.Fault($"'{inner.AttributeText("id")}' is part of a clone or bundle already");
+            throw words.Keyword.CreateFault($"'{inner.AttributeText("id")}' is part of a clone or bundle already");
         draft.Add(Resources, clone, $"{inner.AttributeText("id")}-{clone.Name}");
         Move(inner, clone.AddFirst);
     }
@@ -313,14 +314,14 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
     {
         var bundle = words.BeginElement("bundle");
         while (words.TakeKeyword("container", "network", "port-map", "storage-map", "meta") is { } part)
-            if (part.Is("meta")) bundle.SetPairsIn(MetaAttributes, words.TakePairs());
-            else if (part.Is("network")) words.ParseOptions(bundle.GetOrAddChild("network"));
-            else if (part.Is("container"))
+            if (part.IsKeyword("meta")) bundle.SetPairsIn(MetaAttributes, words.TakePairs());
+            else if (part.IsKeyword("network")) words.ParseOptions(bundle.GetOrAddChild("network"));
+            else if (part.IsKeyword("container"))
                 words.ParseOptions(
                     bundle.GetOrAddChild(words.TakeKeyword("docker", "podman", "rkt")?.Text ?? "docker"));
-            else if (part.Is("port-map"))
-                bundle.GetOrAddChild("network").Add(words.ParseOptions(part.Element("port-mapping")));
-            else bundle.GetOrAddChild("storage").Add(words.ParseOptions(part.Element("storage-mapping")));
+            else if (part.IsKeyword("port-map"))
+                bundle.GetOrAddChild("network").Add(words.ParseOptions(part.CreateElement("port-mapping")));
+            else bundle.GetOrAddChild("storage").Add(words.ParseOptions(part.CreateElement("storage-mapping")));
         if (flags.Consume("--disabled") is { } flag)
             bundle.SetPairsIn(MetaAttributes, flag.WithText("target-role=Stopped"));
         draft.Add(Resources, bundle);
@@ -329,7 +330,7 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
     private void Ban(string id, CibWord node)
     {
         var promotedFlag = flags.Consume("--promoted") ?? flags.Consume("--master");
-        draft.AddConstraint(node.Element(
+        draft.AddConstraint(node.CreateElement(
             "rsc_location", ("id", $"cli-ban-{id}-on-{node.Text}"), ("rsc", id), ("node", node.Text),
             ("score", "-INFINITY"), ("role", promotedFlag is null ? "Started" : "Promoted")));
     }
@@ -340,13 +341,13 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         .Remove();
 
     /// <summary>Consumes the next word if it is neither a pair nor a keyword. Returns null otherwise.</summary>
-    private CibWord? TakeId() => words.TakeIf(word => !word.IsPair && !word.Is(Keywords));
+    private CibWord? TakeId() => words.TakeIf(word => !word.IsPair && !word.IsKeyword(Keywords));
 
     private List<XElement> TakeOperations()
     {
         var operations = new List<XElement>();
         while (TakeId() is { } action) operations.Add(PcsElements.CreateOperation(action, words.TakePairs()));
-        return operations is [] ? throw words.Expected("an action, such as monitor") : operations;
+        return operations is [] ? throw words.CreateSyntaxFault("an action, such as monitor") : operations;
     }
 
     private XElement TakeResource(params string[] kinds) => draft.Get(words.TakeName("a resource"), kinds);

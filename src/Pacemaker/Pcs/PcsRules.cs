@@ -9,7 +9,7 @@ namespace Ocf.Pacemaker;
 /// </summary>
 /// <remarks>
 /// A <c>CibStatement</c> is a cursor over the words of a command, and its <c>Take…</c> methods consume words. A word's
-/// <c>Element</c> method creates an XML element with the given attributes.
+/// <c>CreateElement</c> method creates an XML element with the given attributes.
 /// </remarks>
 internal static partial class PcsRules
 {
@@ -22,11 +22,11 @@ internal static partial class PcsRules
         var tokens = remaining is [var whole] ? Split(whole) : remaining;
         var words = new CibStatement([keyword, .. tokens]);
         var parsed = ParseJoinedOperands(words, depth: 0);
-        if (words.Next is not null) throw words.Expected("'and' or 'or'");
+        if (words.Next is not null) throw words.CreateSyntaxFault("'and' or 'or'");
 
         // Several operands are already joined in a rule element. A single expression must be wrapped in one.
         var isJoined = parsed.Name == "rule";
-        var rule = isJoined ? parsed : keyword.Element("rule");
+        var rule = isJoined ? parsed : keyword.CreateElement("rule");
         if (!isJoined) rule.Add(parsed);
 
         // A joined rule is created with the score 0. Remove that, because the caller sets the outermost rule's score.
@@ -41,30 +41,32 @@ internal static partial class PcsRules
     public static XElement TakeExpression(this CibStatement words)
     {
         var first = words.TakeName("an expression, such as '#uname eq NODE'");
-        if (first.Is("date")) return ParseDateExpression(first, words);
-        if (first.Is("date-spec"))
+        if (first.IsKeyword("date")) return ParseDateExpression(first, words);
+        if (first.IsKeyword("date-spec"))
         {
-            var date = first.Element("date_expression", ("operation", "date_spec"));
+            var date = first.CreateElement("date_expression", ("operation", "date_spec"));
             words.ParseOptions(date.GetOrAddChild("date_spec"));
             return date;
         }
 
         if (words.TakeKeyword("lt", "gt", "lte", "gte", "eq", "ne") is { } comparison)
-            return first.Element(
+            return first.CreateElement(
                 "expression", ("attribute", first.Text), ("operation", comparison.Text),
                 ("type", words.TakeKeyword("string", "integer", "number", "version")?.Text),
                 ("value", words.Take("a value").Text));
-        if (!first.Is("defined", "not_defined", "op", "resource")) throw words.Expected("lt, gt, lte, gte, eq or ne");
+        if (!first.IsKeyword("defined", "not_defined", "op", "resource"))
+            throw words.CreateSyntaxFault("lt, gt, lte, gte, eq or ne");
         var name = words.Take("a name").Text;
-        if (first.Is("op")) return words.ParseOptions(first.Element("op_expression", ("name", name)), "interval");
-        var testsDefinition = first.Is("defined", "not_defined");
-        if (testsDefinition) return first.Element("expression", ("operation", first.Text), ("attribute", name));
+        if (first.IsKeyword("op"))
+            return words.ParseOptions(first.CreateElement("op_expression", ("name", name)), "interval");
+        var testsDefinition = first.IsKeyword("defined", "not_defined");
+        if (testsDefinition) return first.CreateElement("expression", ("operation", first.Text), ("attribute", name));
 
         // What remains is 'resource'. An empty part of the agent's name matches any value.
         var parts = name.Split(':', 3).Select(part => part == "" ? null : part).ToList();
         if (parts is not [var standard, var provider, var type])
-            throw first.Fault("write the agent as [STANDARD]:[PROVIDER]:[TYPE]");
-        return first.Element("rsc_expression", ("class", standard), ("provider", provider), ("type", type));
+            throw first.CreateFault("write the agent as [STANDARD]:[PROVIDER]:[TYPE]");
+        return first.CreateElement("rsc_expression", ("class", standard), ("provider", provider), ("type", type));
     }
 
     /// <summary>
@@ -78,7 +80,7 @@ internal static partial class PcsRules
             // If the operator differs from the previous one, everything so far becomes the first operand of a new rule.
             if (left.AttributeText("boolean-op") != booleanOperator.Text)
             {
-                var outer = booleanOperator.Element("rule", ("boolean-op", booleanOperator.Text), ("score", "0"));
+                var outer = booleanOperator.CreateElement("rule", ("boolean-op", booleanOperator.Text), ("score", "0"));
                 outer.Add(left);
                 left = outer;
                 depth++;
@@ -92,7 +94,7 @@ internal static partial class PcsRules
 
     private static XElement ParseOperand(CibStatement words, int depth)
     {
-        if (depth > MaxDepth) throw words.Keyword.Fault($"a rule may be nested {MaxDepth} deep");
+        if (depth > MaxDepth) throw words.Keyword.CreateFault($"a rule may be nested {MaxDepth} deep");
         if (words.TakeKeyword("(") is null) return words.TakeExpression();
         var inner = ParseJoinedOperands(words, depth + 1);
         words.Require(")");
@@ -103,10 +105,10 @@ internal static partial class PcsRules
     private static XElement ParseDateExpression(CibWord keyword, CibStatement words)
     {
         var operation = words.Require("gt", "lt", "in_range").Text;
-        var date = keyword.Element("date_expression", ("operation", operation));
+        var date = keyword.CreateElement("date_expression", ("operation", operation));
 
         // A range may leave out its start, and then continues with 'to'.
-        if (words.Next?.Is("to") != true)
+        if (words.Next?.IsKeyword("to") != true)
             date.SetAttributeValue(operation == "lt" ? "end" : "start", TakeDate(words));
         if (operation != "in_range" || words.TakeKeyword("to") is null) return date;
         if (words.TakeKeyword("duration") is null) date.SetAttributeValue("end", TakeDate(words));

@@ -9,7 +9,7 @@ internal static partial class PcsScript
     /// <param name="includeCommented">
     /// Whether lines that begin with '#' count too, because guides use it as their prompt.
     /// </param>
-    public static bool Recognizes(string text, bool includeCommented) => PastedText.Lines(text)
+    public static bool Recognizes(string text, bool includeCommented) => PastedText.SplitLines(text)
         .Where(line => line.Contains("pcs", StringComparison.OrdinalIgnoreCase))
         .Where(line => includeCommented || line.TrimStart() is not ['#', ..])
         .Any(HasCommand);
@@ -24,7 +24,7 @@ internal static partial class PcsScript
         var script =
             new ShellScript(["pcs"], HasCommand, (words, _) => PcsCommands.Apply(words, draft), draft.AddRemark);
         script.Read(text, isGuide: !Recognizes(text, includeCommented: false));
-        draft.HasLeftOut |= script.HasSkippedCommands;
+        draft.HasSkippedCommands |= script.HasSkippedCommands;
         return draft.Finish(corosync);
     }
 

@@ -13,7 +13,7 @@ namespace Ocf.Pacemaker;
 /// </remarks>
 internal sealed class PcsSettingCommands(CibStatement words, PcsFlags flags, PcsDraft draft)
 {
-    private const string Attributes = "instance_attributes";
+    private const string InstanceAttributes = "instance_attributes";
 
     /// <returns>
     /// False if the command is not one that this class handles. No word has been consumed in that case.
@@ -28,13 +28,13 @@ internal sealed class PcsSettingCommands(CibStatement words, PcsFlags flags, Pcs
         else if (MatchCommand("stonith", "level add"))
             AddFencingLevel(words.Take("a level"), words.Take("a target").Text.Split('%', 2));
         else if (MatchCommand("node", "attribute"))
-            draft.GetOrAddNode(words.TakeName("a node")).SetPairsIn(Attributes, words.TakePairs());
+            draft.GetOrAddNode(words.TakeName("a node")).SetPairsIn(InstanceAttributes, words.TakePairs());
         else if (MatchCommand("node", "utilization"))
             draft.GetOrAddNode(words.TakeName("a node")).SetPairsIn("utilization", words.TakePairs());
-        else if (MatchCommand("node|cluster", "standby")) SetOnNodes("standby=on");
-        else if (MatchCommand("node|cluster", "unstandby")) SetOnNodes("standby=");
-        else if (MatchCommand("node", "maintenance")) SetOnNodes("maintenance=on");
-        else if (MatchCommand("node", "unmaintenance")) SetOnNodes("maintenance=");
+        else if (MatchCommand("node|cluster", "standby")) SetAttributeOnNodes("standby=on");
+        else if (MatchCommand("node|cluster", "unstandby")) SetAttributeOnNodes("standby=");
+        else if (MatchCommand("node", "maintenance")) SetAttributeOnNodes("maintenance=on");
+        else if (MatchCommand("node", "unmaintenance")) SetAttributeOnNodes("maintenance=");
         else if (MatchCommand("alert", "create")) AddAlertOrRecipient(draft.Section("alerts"), "alert");
         else if (MatchCommand("alert", "recipient add"))
             AddAlertOrRecipient(draft.Get(words.TakeName("an alert"), "alert"), "recipient");
@@ -51,12 +51,12 @@ internal sealed class PcsSettingCommands(CibStatement words, PcsFlags flags, Pcs
     private void CreateTag()
     {
         var tag = draft.Add(draft.Section("tags"), words.BeginElement("tag"));
-        tag.Add(words.TakeAll(_ => true).Select(each => each.Element("obj_ref", ("id", each.Text))));
+        tag.Add(words.TakeAll(_ => true).Select(each => each.CreateElement("obj_ref", ("id", each.Text))));
     }
 
     private void SetProperties(List<CibWord> pairs)
     {
-        if (flags.Consume("--node") is { } node) draft.GetOrAddNode(node).SetPairsIn(Attributes, pairs);
+        if (flags.Consume("--node") is { } node) draft.GetOrAddNode(node).SetPairsIn(InstanceAttributes, pairs);
         else draft.GetOrAddDefaultSet("crm_config", words.Keyword).SetPairs(pairs);
     }
 
@@ -68,7 +68,7 @@ internal sealed class PcsSettingCommands(CibStatement words, PcsFlags flags, Pcs
     {
         var isNew = words.TakePhrase("set create");
         XElement set;
-        if (isNew) set = words.ParseOptions(words.Keyword.Element("meta_attributes"));
+        if (isNew) set = words.ParseOptions(words.Keyword.CreateElement("meta_attributes"));
         else if (words.TakePhrase("set update")) set = draft.Get(words.TakeName("a set"), "meta_attributes");
         else set = draft.GetOrAddDefaultSet(section, words.Keyword);
         // Skip the optional keyword before the pairs.
@@ -86,28 +86,29 @@ internal sealed class PcsSettingCommands(CibStatement words, PcsFlags flags, Pcs
     /// Adds a fencing level. <paramref name="target"/> is the target word split at '%': either a node name alone, or a
     /// kind and a value, as in <c>regexp%web.*</c>.
     /// </summary>
-    private void AddFencingLevel(CibWord index, string[] target)
+    private void AddFencingLevel(CibWord levelNumber, string[] target)
     {
         CibWord[] devices = [words.TakeName("a fence device"), .. words.TakeAll(word => !word.IsPair)];
         var targetKind = target is [var kind, _] ? kind : "node";
-        var level = PcsElements.CreateFencingLevel(index, targetKind, target[^1], devices);
+        var level = PcsElements.CreateFencingLevel(levelNumber, targetKind, target[^1], devices);
         draft.Section("fencing-topology").Add(words.ParseOptions(level, "id"));
     }
 
-    private void SetOnNodes(string setting)
+    private void SetAttributeOnNodes(string setting)
     {
         var nodes = flags.Consume("--all") is null
             ? words.TakeAll(_ => true).ConvertAll(draft.GetOrAddNode)
             : [.. draft.Section("nodes").Elements()];
-        if (nodes is []) throw words.Keyword.Fault("the script does not tell which nodes are meant; name them");
-        foreach (var node in nodes) node.SetPairsIn(Attributes, words.Keyword.WithText(setting));
+        if (nodes is []) throw words.Keyword.CreateFault("the script does not tell which nodes are meant; name them");
+        foreach (var node in nodes) node.SetPairsIn(InstanceAttributes, words.Keyword.WithText(setting));
     }
 
     private void AddAlertOrRecipient(XElement parent, string kind)
     {
-        var element = words.ParseOptions(words.Keyword.Element(kind));
-        while (words.TakeKeyword("options", "meta") is { } list)
-            element.SetPairsIn(list.Is("meta") ? "meta_attributes" : Attributes, words.TakePairs());
+        var element = words.ParseOptions(words.Keyword.CreateElement(kind));
+        while (words.TakeKeyword("options", "meta") is { } listKeyword)
+            element.SetPairsIn(
+                listKeyword.IsKeyword("meta") ? "meta_attributes" : InstanceAttributes, words.TakePairs());
         // The section of alerts has no id, so this gives "alert" for an alert, and "ID-recipient" for a recipient.
         var idPrefix = $"{parent.AttributeText("id")}-{kind}".TrimStart('-');
         draft.Add(parent, element, idPrefix);

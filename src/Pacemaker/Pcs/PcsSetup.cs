@@ -41,16 +41,16 @@ internal sealed class PcsSetup
     public ImpliedFile BuildCorosyncFile(IEnumerable<XElement> members)
     {
         var file = new ImpliedFile();
-        var nodes = members.Select(CibWord.SourceOf).ToList();
-        if (_settings is not [var (_, first), ..]) return file;
+        var nodes = members.Select(CibWord.FindSourceWord).ToList();
+        if (_settings is not [var (_, firstSetting), ..]) return file;
         // pcs adds auto_tie_breaker and two_node by itself, and does not print two_node. These added settings have no
         // word in the input, so they borrow the position of the first setting. The section "device" is a quorum device.
         var hasTieBreaker =
             _settings.Exists(each => each.Section == "device" || each.Pair.Text == "auto_tie_breaker=1");
         if (!hasTieBreaker)
         {
-            if (HasDisklessSbd && nodes.Count % 2 == 0) Set("quorum", first.WithText("auto_tie_breaker=1"));
-            else if (nodes.Count == 2) Set("quorum", first.WithText("two_node=1"));
+            if (HasDisklessSbd && nodes.Count % 2 == 0) Set("quorum", firstSetting.WithText("auto_tie_breaker=1"));
+            else if (nodes.Count == 2) Set("quorum", firstSetting.WithText("two_node=1"));
         }
 
         foreach (var section in _settings.GroupBy(each => each.Section, each => each.Pair))

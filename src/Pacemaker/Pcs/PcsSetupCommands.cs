@@ -46,7 +46,8 @@ internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDr
     private void SetUpCluster(CibWord? nameOption)
     {
         var name = nameOption ?? words.TakeName("the name of the cluster");
-        if (_setup.Nodes.Count > 0) throw name.Fault("the script has set up a cluster already; give each its own file");
+        if (_setup.Nodes.Count > 0)
+            throw name.CreateFault("the script has set up a cluster already; give each its own file");
         List<CibWord> totem = [name.WithText($"cluster_name={name.Text}"), .. flags.ConsumePairs(PcsFlags.Totem)];
         if (nameOption is not null && !totem.Exists(each => each.Name == "token"))
             draft.AddAssumption(name, ImportImpact.Operation, "the token is assumed to be 3s; with pcs 0.9 it was 1s");
@@ -59,7 +60,7 @@ internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDr
     /// <summary>Parses <c>NAME addr=ADDRESS...</c>, or in pcs 0.9 <c>NAME,ADDRESS</c> for a second ring.</summary>
     private void ParseNodes()
     {
-        while (words.TakeIf(word => !word.IsPair && !word.Is(Sections)) is { } node)
+        while (words.TakeIf(word => !word.IsPair && !word.IsKeyword(Sections)) is { } node)
         {
             var names = node.Text.Split(',');
             var addresses = words.TakeAll(word => word is { IsPair: true, Name: "addr" });
@@ -91,7 +92,7 @@ internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDr
     /// <summary>Adds a remote node, which Pacemaker defines by a resource with the agent <c>remote</c>.</summary>
     private void AddRemote(CibWord name)
     {
-        var address = words.TakeIf(word => !word.IsPair && !word.Is("op", "meta")) ?? name;
+        var address = words.TakeIf(word => !word.IsPair && !word.IsKeyword("op", "meta")) ?? name;
         var commands = new PcsResourceCommands(words, flags, draft);
         var remote = commands.Create(name, name.WithText("remote"), isDevice: false);
         remote.SetPairsIn("instance_attributes", address.WithText($"server={address.Text}"));
@@ -104,7 +105,7 @@ internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDr
         while (words.TakeKeyword("model", "heuristics") is { } part)
         {
             if (words.TakeKeyword("net") is { } model) _setup.Set("device", model.WithText("model=net"));
-            _setup.Set(part.Is("model") ? "net" : "heuristics", words.TakePairs());
+            _setup.Set(part.IsKeyword("model") ? "net" : "heuristics", words.TakePairs());
         }
     }
 
@@ -127,7 +128,7 @@ internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDr
     {
         // Booth's keys are the singular of these keywords: site and arbitrator.
         while (words.TakeKeyword("sites", "arbitrators") is { } kind)
-            foreach (var address in words.TakeAll(word => !word.Is("sites", "arbitrators")))
+            foreach (var address in words.TakeAll(word => !word.IsKeyword("sites", "arbitrators")))
                 _setup.Booth.Add(address, $"{kind.Text[..^1]}={address.Text}");
     }
 

@@ -36,21 +36,21 @@ internal static partial class PcsWrapping
         {
             // Columns count from 1. A CibWord is a text with its position, and here holds a whole physical line.
             var column = line.Length - line.TrimStart().Length + 1;
-            var word = new CibWord(line.Trim(), index + 1, column, UnquotedLength: int.MaxValue);
-            var isContinuation = lines is [.., [var first, ..]] && IsIndentedAsContinuation(word, first, indents);
-            if (!isContinuation && IgnoredLinePattern().IsMatch(word.Text)) continue;
+            var part = new CibWord(line.Trim(), index + 1, column, UnquotedLength: int.MaxValue);
+            var isContinuation = lines is [.., [var first, ..]] && IsIndentedAsContinuation(part, first, indents);
+            if (!isContinuation && IgnoredLinePattern().IsMatch(part.Text)) continue;
             // Older releases wrap before or inside an id in parentheses, without indenting the continuation.
             var continuesParentheses = !isContinuation && lines is [.., var last]
-                && (word.Text[0] == '(' || IsUnfinished(last));
+                && (part.Text[0] == '(' || EndsInUnclosedId(last));
             if (isContinuation || continuesParentheses)
             {
-                lines[^1].Add(word);
+                lines[^1].Add(part);
                 continue;
             }
 
-            lines.Add([word]);
-            while (indents.TryPeek(out var outer) && outer >= word.Column) indents.Pop();
-            indents.Push(word.Column);
+            lines.Add([part]);
+            while (indents.TryPeek(out var outer) && outer >= part.Column) indents.Pop();
+            indents.Push(part.Column);
         }
 
         // The terminal's width is estimated from the longest part of a wrapped line.
@@ -79,7 +79,7 @@ internal static partial class PcsWrapping
     /// <summary>
     /// Whether the line ends inside an id. Older releases wrap before and inside an id, without extra indentation.
     /// </summary>
-    private static bool IsUnfinished(List<CibWord> parts)
+    private static bool EndsInUnclosedId(List<CibWord> parts)
     {
         var lastWithParenthesis = parts.FindLast(part => part.Text.AsSpan().ContainsAny('(', ')'));
         return lastWithParenthesis is not null
@@ -89,27 +89,27 @@ internal static partial class PcsWrapping
 
     private static CibWord Validate(CibWord line)
     {
-        if (line.Text.Length > MaxLength) throw line.Fault("a line may have 64 KiB");
+        if (line.Text.Length > MaxLength) throw line.CreateFault("a line may have 64 KiB");
         if (line.Text.Any(PastedText.IsTypographic) && !line.Text.StartsWith("Description:", StringComparison.Ordinal))
-            throw line.Fault("this line has a typographic quote or dash; write a plain one");
+            throw line.CreateFault("this line has a typographic quote or dash; write a plain one");
         return line;
     }
 
     /// <summary>Joins the parts of one logical line. <paramref name="width"/> is the terminal's width.</summary>
     private static CibWord Join(List<CibWord> parts, int width, Action<CibWord, string> reportAssumption)
     {
-        var whole = parts[0];
+        var joined = parts[0];
         foreach (var (before, continuation) in parts.Zip(parts.Skip(1)))
         {
             // The break is inside a quoted value if the text so far has opened a quote and not closed it.
-            var isQuoted = whole.Text.Count('"') % 2 == 1 && whole.Text.Contains("=\"", StringComparison.Ordinal);
+            var isQuoted = joined.Text.Count('"') % 2 == 1 && joined.Text.Contains("=\"", StringComparison.Ordinal);
             var needsBlank = isQuoted
                 ? BreakReplacedBlankInValue(parts, before, continuation, width, reportAssumption)
-                : BreakReplacedBlank(whole.Text, continuation.Text);
-            whole = Validate(whole.WithText(whole.Text + (needsBlank ? " " : "") + continuation.Text));
+                : BreakReplacedBlank(joined.Text, continuation.Text);
+            joined = Validate(joined.WithText(joined.Text + (needsBlank ? " " : "") + continuation.Text));
         }
 
-        return whole;
+        return joined;
     }
 
     /// <summary>
@@ -150,7 +150,7 @@ internal static partial class PcsWrapping
         // on the break. In the remaining case, refuse to guess.
         var value = string.Concat(parts.Select(part => part.Text)).Split('"', 2)[1];
         if (!isAtHyphen && value.Contains(' '))
-            throw continuation.Fault($"pcs has wrapped this value, and may have dropped a blank here; {Remedy}");
+            throw continuation.CreateFault($"pcs has wrapped this value, and may have dropped a blank here; {Remedy}");
 
         // But pcs quotes a value only if it has a blank or '='. If neither is visible and there is only this one break,
         // then the break was the blank.

@@ -69,14 +69,14 @@ internal static class ExportedSituation
                     each => Math.Min(each.Members.Count, (int)groupFields[each.Index][EnabledMembersField])),
             ],
             IsManaged = groupFields.ConvertAll(each => each[IsManagedField] != 0),
-            Preferred = groupFields.ConvertAll(each => NodeOf(each[PreferredField])),
+            Preferred = groupFields.ConvertAll(each => DecodeNode(each[PreferredField])),
             Banned = groupFields.ConvertAll(each => DecodeNodes(situation, each[BannedField])),
-            LastTargets = groupFields.ConvertAll(each => NodeOf(each[LastTargetField])),
+            LastTargets = groupFields.ConvertAll(each => DecodeNode(each[LastTargetField])),
             Locks =
             [
                 .. from each in groupFields.Index()
                    where each.Item[IsLockedField] != 0
-                   select new PlacementLock(each.Index, NodeOf(each.Item[LockedNodeField])),
+                   select new PlacementLock(each.Index, DecodeNode(each.Item[LockedNodeField])),
             ],
             // The facts of a node are its attributes, each in an option whose name has that node's prefix.
             Facts = NodeSet.FirstNodes(configuration.Nodes.Count)
@@ -105,16 +105,17 @@ internal static class ExportedSituation
     {
         var scores = new int?[configuration.Resources.Count, configuration.Nodes.Count];
         foreach (var node in situation.Members)
-        foreach (var (i, resource) in configuration.Resources.Index())
+        foreach (var (resourceIndex, resource) in configuration.Resources.Index())
         {
             if (findOptionNumbers(GetPropertyName(resource, node))
-                is not [var state, var count, var ban, var demands, var score, ..])
+                is not [var state, var failCount, var ban, var requiredRecovery, var score, ..])
                 continue;
             situation.Table.Set(
                 node,
-                i,
-                new((ResourceState)state, (int)count, (ResourceBan)ban, ActionId: 0, Reason: "", (OnFail)demands));
-            scores[i, node.Index] = score == None ? null : (int)score;
+                resourceIndex,
+                new((ResourceState)state, (int)failCount, (ResourceBan)ban, ActionId: 0, Reason: "",
+                    (OnFail)requiredRecovery));
+            scores[resourceIndex, node.Index] = score == None ? null : (int)score;
         }
 
         return scores;
@@ -134,5 +135,5 @@ internal static class ExportedSituation
             select new InstanceState(resource.Id, (ResourceState)state);
     }
 
-    private static NodeId? NodeOf(long number) => number == None ? null : new NodeId((byte)number);
+    private static NodeId? DecodeNode(long number) => number == None ? null : new NodeId((byte)number);
 }

@@ -32,7 +32,7 @@ internal static class ForecastSimulation
         var status = current.Table[node, resource];
         // A probe is recognized by the fact that the resource is not known to run.
         if (isProbe) status = status with { State = ResourceState.Unknown };
-        current.Table.Set(node, resource, StatusAfter(current.Configuration, resource, status, action, reply));
+        current.Table.Set(node, resource, ComputeStatusAfter(current.Configuration, resource, status, action, reply));
     }
 
     /// <summary>
@@ -43,16 +43,16 @@ internal static class ForecastSimulation
     /// <c>on-fail</c> ignores, and a failure that counts. A monitor that finds the wrong role is a failure. A ban says
     /// where the resource must not be started again: on this node, or on any.
     /// </remarks>
-    internal static ResourceStatus StatusAfter(
+    internal static ResourceStatus ComputeStatusAfter(
         ClusterConfiguration configuration, int resourceIndex, ResourceStatus status, AgentAction action,
         AgentReply reply)
     {
         var resource = configuration.Resources[resourceIndex];
         var ban = AgentVerdict.BanFor(reply);
         var isFoundRunning = action == AgentAction.Monitor && AgentVerdict.IsRunning(reply);
-        var isPromoted = resource.IsPromotable && action == AgentAction.Monitor
+        var isFoundPromoted = resource.IsPromotable && action == AgentAction.Monitor
             && (AgentVerdict.IsPromoted(reply) || AgentVerdict.Exited(reply, AgentVerdict.FailedPromoted));
-        var foundState = isPromoted ? ResourceState.Promoted : ResourceState.Started;
+        var foundState = isFoundPromoted ? ResourceState.Promoted : ResourceState.Started;
 
         // A success: a monitor finds the resource in an acceptable role, or another action exits with zero.
         if (isFoundRunning)
@@ -83,10 +83,10 @@ internal static class ForecastSimulation
             return PlanSimulator.GetStatusAfterSuccess(status, action);
 
         // A failure that counts.
-        var isFatal = action == AgentAction.Start && configuration.Properties.StartFailureIsFatal;
+        var isFatalStart = action == AgentAction.Start && configuration.Properties.StartFailureIsFatal;
         // A failed promotion always bans the resource from this node. So does a failed start under
         // start-failure-is-fatal, unless its exit code has implied a ban already.
-        if (action == AgentAction.Promote || (isFatal && ban == ResourceBan.None)) ban = ResourceBan.Here;
+        if (action == AgentAction.Promote || (isFatalStart && ban == ResourceBan.None)) ban = ResourceBan.Here;
         // Demands holds the most severe on-fail response that the failures so far require, other than a plain restart.
         // The OnFail values are ordered by severity.
         var isMoreSevere = onFail > status.Demands && onFail != OnFail.Restart;
@@ -102,7 +102,7 @@ internal static class ForecastSimulation
             State = next, Ban = ban > status.Ban ? ban : status.Ban,
             // An instance that may have failed in the promoted role still needs a demotion, unless that is what failed.
             IsFailedPrimary = next == ResourceState.Failed && action != AgentAction.Demote
-                && (isPromoted || action == AgentAction.Promote || status.State.MayBePromoted()),
+                && (isFoundPromoted || action == AgentAction.Promote || status.State.MayBePromoted()),
         };
     }
 

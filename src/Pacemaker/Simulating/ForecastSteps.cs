@@ -41,10 +41,10 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
 
     public void OnFenced(NodeSet nodes, Func<NodeId, string> reason)
     {
-        var fences = nodes.Select(node => Add("off", resource: null, node, reason(node), after: []));
+        var fenceStepIndexes = nodes.Select(node => Add("off", resource: null, node, reason(node), after: []));
         // All further steps wait for the fencing.
         for (var i = 0; i < _lastStepsByRelatedSet.Length; i++)
-            _lastStepsByRelatedSet[i] = [.. _lastStepsByRelatedSet[i], .. fences];
+            _lastStepsByRelatedSet[i] = [.. _lastStepsByRelatedSet[i], .. fenceStepIndexes];
     }
 
     public void OnShutDown(NodeSet nodes)
@@ -63,7 +63,8 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
         if (!hasNewLoss) return;
         _knownGone |= gone;
         // Notify the running instances of each resource. The array has one element per resource.
-        for (var i = 0; i < _relatedSetOf.Length; i++) Notify(i, situation.Table.RunningOn(i), "a node is gone");
+        for (var i = 0; i < _relatedSetOf.Length; i++)
+            AddNotifications(i, situation.Table.RunningOn(i), "a node is gone");
     }
 
     /// <summary>Records an action that a node runs on its own.</summary>
@@ -82,7 +83,7 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
             var stopping = round.Aggregate(
                 NodeSet.Empty, (nodes, each) => each.Action == AgentAction.Stop ? nodes + each.Node : nodes);
             var failed = stopping & situation.Table.In(round.Key, ResourceState.Failed);
-            Notify(round.Key, situation.Table.RunningOn(round.Key) | failed, "peers change");
+            AddNotifications(round.Key, situation.Table.RunningOn(round.Key) | failed, "peers change");
         }
 
         AddParallel(actions, action => plan.Explanations.Explain(action));
@@ -91,7 +92,7 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
             var active = round.Aggregate(
                 situation.Table.RunningOn(round.Key),
                 (nodes, each) => each.Action == AgentAction.Stop ? nodes - each.Node : nodes + each.Node);
-            Notify(round.Key, active, "peers have changed");
+            AddNotifications(round.Key, active, "peers have changed");
         }
     }
 
@@ -137,10 +138,11 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
     private IEnumerable<PlacedResource> GetPlacements(Resource resource, Situation situation)
     {
         // The resources of a lost node may still be running until the node is fenced.
-        var unfenced = _configuration.Properties.FencingEnabled ? initial.Members - situation.KnownOff : NodeSet.Empty;
+        var notYetFencedNodes =
+            _configuration.Properties.FencingEnabled ? initial.Members - situation.KnownOff : NodeSet.Empty;
         var initialNodes = initial.Table.RunningOn(resource.Index);
         var activeMembers = situation.Members - situation.Table.In(resource.Index, ResourceState.Stopped);
-        var activeLostNodes = initialNodes & (unfenced - situation.Members);
+        var activeLostNodes = initialNodes & (notYetFencedNodes - situation.Members);
         var active = activeMembers | activeLostNodes;
         if (resource.CloneOptions is not { } clone) return [CreatePlacement(resource.Id, cloneId: null, active)];
 
@@ -170,7 +172,7 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
     }
 
     /// <summary>Records a notification on these nodes, if the resource is a clone that asks for them.</summary>
-    private void Notify(int resource, NodeSet nodes, string reason)
+    private void AddNotifications(int resource, NodeSet nodes, string reason)
     {
         if (_configuration.Resources[resource].CloneOptions is { Notifies: true })
             AddParallel(nodes.Select(node => new PlannedAction(resource, node, AgentAction.Notify)), _ => reason);

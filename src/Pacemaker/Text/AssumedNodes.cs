@@ -19,7 +19,7 @@ internal static class AssumedNodes
         var nodes = configuration.GetOrAddChild("nodes");
         if (nodes.Elements().FirstOrDefault(each => each.AttributeText("uname") == name.Text) is { } existing)
             return existing;
-        var node = name.Element("node", ("id", name.Text), ("uname", name.Text));
+        var node = name.CreateElement("node", ("id", name.Text), ("uname", name.Text));
         nodes.Add(node);
         return node;
     }
@@ -36,7 +36,7 @@ internal static class AssumedNodes
     public static ImportRemark[] AddTo(XElement configuration, CorosyncFile? corosync)
     {
         // Added nodes appear nowhere in the text, so they get the position of the text's start.
-        var textStart = CibWord.SourceOf(configuration);
+        var textStart = CibWord.FindSourceWord(configuration);
         // This sequence is lazy, so it includes the nodes that are added below.
         var nodes = configuration.GetOrAddChild("nodes").Elements();
         var corosyncNames =
@@ -64,7 +64,7 @@ internal static class AssumedNodes
             new ImportRemark(File: "", textStart.Line, message) { Impact = ImportImpact.Quorum, IsAssumption = true },
             .. from limit in cloneLimits
                where ParseValueAsCount(limit) == nodes.Count()
-               select new ImportRemark(File: "", CibWord.SourceOf(limit).Line, CloneMaxOmittedMessage)
+               select new ImportRemark(File: "", CibWord.FindSourceWord(limit).Line, CloneMaxOmittedMessage)
                {
                    Impact = ImportImpact.Placement, IsAssumption = true,
                },

@@ -20,7 +20,7 @@ internal sealed class CibStatement(IReadOnlyList<CibWord> words)
     /// Returns the statement that starts at the second word, which becomes its keyword. Returns this statement if it
     /// has only one word.
     /// </summary>
-    public CibStatement Rest() => words.Count > 1 ? new([.. words.Skip(1)]) : this;
+    public CibStatement SkipKeyword() => words.Count > 1 ? new([.. words.Skip(1)]) : this;
 
     /// <summary>Consumes and returns the next word if it matches. Otherwise returns null.</summary>
     public CibWord? TakeIf(Func<CibWord, bool> predicate) =>
@@ -34,7 +34,7 @@ internal sealed class CibStatement(IReadOnlyList<CibWord> words)
         return consumed;
     }
 
-    public CibWord? TakeKeyword(params string[] keywords) => TakeIf(word => word.Is(keywords));
+    public CibWord? TakeKeyword(params string[] keywords) => TakeIf(word => word.IsKeyword(keywords));
 
     /// <summary>
     /// Consumes all keywords of the phrase, or none of them. '|' separates alternative spellings of a keyword.
@@ -56,33 +56,33 @@ internal sealed class CibStatement(IReadOnlyList<CibWord> words)
     public CibWord? TakeLabel() => TakeIf(word => word.IsLabel);
 
     /// <summary>Consumes any word. At the end it throws a fault that asks for <paramref name="expectation"/>.</summary>
-    public CibWord Take(string expectation) => TakeIf(_ => true) ?? throw Expected(expectation);
+    public CibWord Take(string expectation) => TakeIf(_ => true) ?? throw CreateSyntaxFault(expectation);
 
     /// <summary>Consumes a word that is not a pair, a label or empty. Throws if there is none.</summary>
     public CibWord TakeName(string expectation) =>
-        TakeIf(word => word is { IsPair: false, IsLabel: false, Text: not "" }) ?? throw Expected(expectation);
+        TakeIf(word => word is { IsPair: false, IsLabel: false, Text: not "" }) ?? throw CreateSyntaxFault(expectation);
 
     /// <summary>Consumes the next word as an id, and creates the XML element with that name and id.</summary>
-    public XElement BeginElement(string element) => Keyword.Element(element, ("id", TakeName("an id").Text));
+    public XElement BeginElement(string element) => Keyword.CreateElement(element, ("id", TakeName("an id").Text));
 
     /// <summary>Consumes pairs and sets them as XML attributes of the element. Returns the element.</summary>
     public XElement ParseOptions(XElement element, params string[] names)
     {
-        while (TakePair(names) is { } pair) pair.SetOn(element);
+        while (TakePair(names) is { } pair) pair.SetAsAttributeOn(element);
         return element;
     }
 
     /// <summary>Consumes the next word, which must be one of the keywords.</summary>
     public CibWord Require(params string[] keywords) =>
-        TakeKeyword(keywords) ?? throw Expected($"'{string.Join("' or '", keywords)}'");
+        TakeKeyword(keywords) ?? throw CreateSyntaxFault($"'{string.Join("' or '", keywords)}'");
 
     public void RequireEnd()
     {
-        if (Next is not null) throw Expected($"the end of this {Keyword.Text}");
+        if (Next is not null) throw CreateSyntaxFault($"the end of this {Keyword.Text}");
     }
 
     /// <summary>Creates the fault for a syntax error at the next word, or at the end of the statement.</summary>
-    public CibFault Expected(string expectation) => Next is { } word
-        ? word.Fault($"expected {expectation}, not {word.DisplayText}")
-        : words[^1].Fault($"expected {expectation} after {words[^1].DisplayText}");
+    public CibFault CreateSyntaxFault(string expectation) => Next is { } word
+        ? word.CreateFault($"expected {expectation}, not {word.DisplayText}")
+        : words[^1].CreateFault($"expected {expectation} after {words[^1].DisplayText}");
 }

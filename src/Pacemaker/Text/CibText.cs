@@ -19,7 +19,7 @@ internal sealed class CibText
     {
         foreach (var element in configuration.Descendants())
             if (element.Attributes().Any(each => CibParser.IsMisdecoded(each.Name.LocalName, each.Value)))
-                throw CibWord.SourceOf(element).Fault($"a name or value here {CibParser.NotUtf8Message}");
+                throw CibWord.FindSourceWord(element).CreateFault($"a name or value here {CibParser.NotUtf8Message}");
         var cib = new XElement("cib", configuration);
         Xml = cib.ToString();
         Remarks = [.. remarks.Distinct().OrderBy(each => each.Line)];
@@ -72,7 +72,7 @@ internal sealed class CibText
         if (text.Length > MaxLength)
             throw new CibFault(
                 line: 1, column: 1, "the text is larger than 4 MiB; use the output of 'cibadmin --query' instead");
-        PastedText.CheckCharacters(PastedText.Lines(text));
+        PastedText.CheckCharacters(PastedText.SplitLines(text));
     }
 
     /// <summary>Returns the source word of an XML line, or null if there is no such line.</summary>
@@ -88,10 +88,10 @@ internal sealed class CibText
     /// </summary>
     private void AddSourceWords(XElement element)
     {
-        _sourceWords.Add(CibWord.SourceOf(element));
+        _sourceWords.Add(CibWord.FindSourceWord(element));
         if (element.Annotation<GuessMark>() is not null) _guessedLines.Add(_sourceWords.Count);
         foreach (var child in element.Elements()) AddSourceWords(child);
-        if (element.HasElements) _sourceWords.Add(CibWord.SourceOf(element));
+        if (element.HasElements) _sourceWords.Add(CibWord.FindSourceWord(element));
     }
 
     private sealed class GuessMark;

@@ -59,7 +59,7 @@ internal sealed record CibWord(string Text, int Line, int Column, int UnquotedLe
     /// Returns the word from which an element, or else its nearest ancestor, was created. If there is none, returns an
     /// empty word at the start of the text.
     /// </summary>
-    public static CibWord SourceOf(XElement element) =>
+    public static CibWord FindSourceWord(XElement element) =>
         element.AncestorsAndSelf().Select(each => each.Annotation<CibWord>()).FirstOrDefault(word => word is not null)
         ?? new CibWord(Text: "", Line: 1, Column: 1, UnquotedLength: 0);
 
@@ -70,10 +70,11 @@ internal sealed record CibWord(string Text, int Line, int Column, int UnquotedLe
     public CibWord Slice(int start) => new(Text[start..], Line, Column + start, int.MaxValue);
 
     /// <summary>Whether it is one of the keywords. A quoted word is never a keyword.</summary>
-    public bool Is(params ReadOnlySpan<string> keywords) => UnquotedLength >= Text.Length && keywords.Contains(Text);
+    public bool IsKeyword(params ReadOnlySpan<string> keywords) =>
+        UnquotedLength >= Text.Length && keywords.Contains(Text);
 
     /// <summary>Creates an element with this word as its source. Attributes whose value is null are left out.</summary>
-    public XElement Element(string name, params ReadOnlySpan<(string Name, string? Value)> attributes)
+    public XElement CreateElement(string name, params ReadOnlySpan<(string Name, string? Value)> attributes)
     {
         var element = new XElement(name);
         element.AddAnnotation(this);
@@ -82,19 +83,19 @@ internal sealed record CibWord(string Text, int Line, int Column, int UnquotedLe
     }
 
     /// <summary>Sets this pair as an XML attribute. Throws if the name is invalid or has a different value.</summary>
-    public void SetOn(XElement element)
+    public void SetAsAttributeOn(XElement element)
     {
         // crmsh writes some attributes with a leading '$', as in $id=web.
         var name = Name.TrimStart('$');
         if (name is "" or "xmlns" || !XmlConvert.IsStartNCNameChar(name[0]) || !name.All(XmlConvert.IsNCNameChar))
-            throw Fault($"{DisplayText} is not an option");
+            throw CreateFault($"{DisplayText} is not an option");
         if (element.Attribute(name) is { } existing && existing.Value != Value)
-            throw Fault($"'{name}' has another value already; remove one");
+            throw CreateFault($"'{name}' has another value already; remove one");
         element.SetAttributeValue(name, Value);
     }
 
     /// <summary>Creates the exception for a mistake at the position of this word.</summary>
-    public CibFault Fault(string message) => new(Line, Column, message);
+    public CibFault CreateFault(string message) => new(Line, Column, message);
 }
 
 /// <summary>A mistake in a text of crmsh or pcs.</summary>

@@ -16,7 +16,7 @@ internal static partial class PastedText
         @"((\[[^\]\n]{1,200}\] ?|[\w.@-]+:[~/]\S* ?|[\w.-]+@[\w.-]+ \S+ ?)[#$>%]|[\w.@-]+[#$]|root #|\$)";
 
     /// <summary>Splits the text into lines, without terminal escape sequences and byte order marks.</summary>
-    public static string[] Lines(string text) =>
+    public static string[] SplitLines(string text) =>
         EscapeSequencePattern().Replace(text, "").Split(["\r\n", "\n", "\r"], StringSplitOptions.None);
 
     /// <summary>
@@ -25,19 +25,20 @@ internal static partial class PastedText
     /// </summary>
     public static string WithoutPrompts(string text) =>
         string.Join(
-            '\n', Lines(text).Select(line => PromptLinePattern().IsMatch(line) ? "" : line.Replace('\u00a0', ' ')));
+            '\n',
+            SplitLines(text).Select(line => PromptLinePattern().IsMatch(line) ? "" : line.Replace('\u00a0', ' ')));
 
     /// <summary>
     /// Removes the prompts and comment lines around an XML document. Any other text stays, so that it is reported.
     /// </summary>
     public static string ExtractXml(string text)
     {
-        if (StartOfXml(text) is not { } start) return text;
-        var xml = text[start..EndOfXml(text, start)];
+        if (FindXmlStart(text) is not { } start) return text;
+        var xml = text[start..FindXmlEnd(text, start)];
         if (start == 0) return xml;
         // Whitespace replaces the text before the XML, so that positions stay the same. The XML declaration is then
         // removed, because it is legal only at the very beginning.
-        var before = Lines(text[..start]);
+        var before = SplitLines(text[..start]);
         var padding = new string('\n', before.Length - 1) + new string(' ', before[^1].Length);
         return padding + XmlDeclarationPattern().Replace(xml, "");
     }
@@ -48,12 +49,12 @@ internal static partial class PastedText
     {
         foreach (var (index, line) in lines.Index())
         {
-            for (var at = 0; at < line.Length; at++)
+            for (var column = 0; column < line.Length; column++)
             {
                 // A surrogate pair is one valid character, so skip its second half.
-                if (char.IsSurrogatePair(line, at)) at++;
-                else if (!XmlConvert.IsXmlChar(line[at]))
-                    throw new CibFault(index + 1, at + 1, "this is a control character; remove it");
+                if (char.IsSurrogatePair(line, column)) column++;
+                else if (!XmlConvert.IsXmlChar(line[column]))
+                    throw new CibFault(index + 1, column + 1, "this is a control character; remove it");
             }
         }
     }
@@ -65,7 +66,7 @@ internal static partial class PastedText
     /// <summary>
     /// Returns the index of the first tag. Returns null if anything but prompts and comments precedes it.
     /// </summary>
-    private static int? StartOfXml(string text)
+    private static int? FindXmlStart(string text)
     {
         for (var start = 0; start < text.Length;)
         {
@@ -84,7 +85,7 @@ internal static partial class PastedText
     /// Returns where the XML ends. If only prompts and comments follow the last tag, even on that tag's line, this is
     /// the index after the tag. Otherwise it is the length of the text, so that the XML parser reports what follows.
     /// </summary>
-    private static int EndOfXml(string text, int start)
+    private static int FindXmlEnd(string text, int start)
     {
         // Walk backwards over the trailing lines of prompts and comments, which may themselves contain '<' or '>'.
         var end = text.Length;

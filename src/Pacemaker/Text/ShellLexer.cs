@@ -47,7 +47,7 @@ internal static partial class ShellLexer
         {
             var match = TokenPattern().Match(text, offset);
             var token = new CibWord(match.Value, line, offset - lineStart + 1, WhollyUnquoted);
-            if (!match.Success) throw token.Fault("this quote is not closed, or the text ends with a backslash");
+            if (!match.Success) throw token.CreateFault("this quote is not closed, or the text ends with a backslash");
             var tokenEnd = offset + match.Length;
             if (match.Groups["redirection"].Success) redirection = match.Value;
             else if (match.Groups["word"].Success)

@@ -95,7 +95,7 @@ internal sealed partial class ShellScript(
     /// </summary>
     private string ConvertTranscriptToScript(string text, bool isGuide)
     {
-        var lines = Array.ConvertAll(PastedText.Lines(text), line => line.TrimEnd());
+        var lines = Array.ConvertAll(PastedText.SplitLines(text), line => line.TrimEnd());
         var isTranscript = isGuide || lines.Any(line => GetPromptLength(line) > 0 || IsCodeFence(line));
         if (!isTranscript) return string.Join('\n', lines);
 
@@ -163,7 +163,8 @@ internal sealed partial class ShellScript(
             var words = StripKeywords(command, ref _openBlocks);
             _commandCount++;
             if (_commandCount > MaxCommands)
-                throw command.Words[0].Fault($"a script may have {MaxCommands} commands, with its loops unrolled");
+                throw command.Words[0]
+                    .CreateFault($"a script may have {MaxCommands} commands, with its loops unrolled");
             var dependsOnPrevious =
                 command.PrecedingOperator == "||"
                     || (command.PrecedingOperator == "&&" && !_didPreviousCommandChangeConfig);
@@ -215,12 +216,12 @@ internal sealed partial class ShellScript(
     {
         foreach (var (index, word) in command.Words.Index())
         {
-            var isFunctionName = index == 1 && command.Words[0].Is("function");
-            if (word.Is("if", "while", "until", "{", "for", "case")) openBlocks++;
-            else if (word.Is("fi", "done", "esac", "}")) openBlocks = Math.Max(0, openBlocks - 1);
-            else if (!isFunctionName && !word.Is("then", "else", "elif", "do", "!", "time", "function"))
+            var isFunctionName = index == 1 && command.Words[0].IsKeyword("function");
+            if (word.IsKeyword("if", "while", "until", "{", "for", "case")) openBlocks++;
+            else if (word.IsKeyword("fi", "done", "esac", "}")) openBlocks = Math.Max(0, openBlocks - 1);
+            else if (!isFunctionName && !word.IsKeyword("then", "else", "elif", "do", "!", "time", "function"))
                 return command.Words[index..];
-            if (word.Is("for", "case")) return command.Words[index..];
+            if (word.IsKeyword("for", "case")) return command.Words[index..];
         }
 
         return [];
@@ -250,7 +251,7 @@ internal sealed partial class ShellScript(
         while (openBlocks > 0)
         {
             end++;
-            if (end == commands.Count) throw head[0].Fault("this loop has no 'done'");
+            if (end == commands.Count) throw head[0].CreateFault("this loop has no 'done'");
             StripKeywords(commands[end], ref openBlocks);
         }
 
@@ -280,7 +281,7 @@ internal sealed partial class ShellScript(
     private void Read(List<CibWord> rawWords, bool isCertain, bool isInSubshell)
     {
         List<CibWord>? assignments = null;
-        if (rawWords[0].Is("export", "local", "readonly", "declare"))
+        if (rawWords[0].IsKeyword("export", "local", "readonly", "declare"))
             assignments = rawWords.FindAll(ShellVariables.IsAssignment);
         else if (rawWords.TrueForAll(ShellVariables.IsAssignment))
         {
@@ -345,7 +346,7 @@ internal sealed partial class ShellScript(
         var index = 1;
         while (index < words.Count && (words[index].Text is ['-', ..] || ShellVariables.IsAssignment(words[index])))
             // These options take a value, which is skipped too.
-            index += words[index].Is("-u", "-g", "--user", "--group") ? 2 : 1;
+            index += words[index].IsKeyword("-u", "-g", "--user", "--group") ? 2 : 1;
         return words[Math.Min(index, words.Count)..];
     }
 
@@ -353,18 +354,18 @@ internal sealed partial class ShellScript(
     private void SkipProgram(List<CibWord> rawWords, CibWord program)
     {
         var text = string.Join(' ', rawWords.Select(word => word.Text));
-        if (program.Is(VariableSetters) || rawWords is [{ Text: "printf" }, { Text: "-v" }, ..])
+        if (program.IsKeyword(VariableSetters) || rawWords is [{ Text: "printf" }, { Text: "-v" }, ..])
             rawWords.ForEach(_variables.ForgetNamesIn);
-        if (program.Is("source", ".", "eval")) _variables.ForgetAll();
+        if (program.IsKeyword("source", ".", "eval")) _variables.ForgetAll();
         if (_functions.Contains(program.Text))
             foreach (var name in _conditionallyAssigned)
                 _variables.Set(name, null);
         // The lexer splits [[ a || b ]] into two commands, of which the second is not a program.
-        var isSilent = SilentCommands.Contains(program.Text) || rawWords[^1].Is("]]");
+        var isSilent = SilentCommands.Contains(program.Text) || rawWords[^1].IsKeyword("]]");
         if (isSilent && !mayConfigure(text)) return;
         // These run commands that are not visible here, or change which commands of a loop run.
         var hasUnknownEffect =
-            program.Text is ['$', ..] || program.Is("source", ".", "eval", "sh", "bash", "break", "continue");
+            program.Text is ['$', ..] || program.IsKeyword("source", ".", "eval", "sh", "bash", "break", "continue");
         var mayAffectCib =
             ToolCallPattern().IsMatch(text) || CommandPattern().IsMatch(text) || hasUnknownEffect || mayConfigure(text);
         HasSkippedCommands |= mayAffectCib;

@@ -63,21 +63,21 @@ internal sealed partial class ShellVariables
     public void Assign(CibWord word, bool isCertain)
     {
         var name = word.Name.TrimEnd('+');
-        var unknown = new List<CibWord>();
-        var value = Expand(word, unknown, splitsWords: false)[0].Value;
+        var unknownParts = new List<CibWord>();
+        var value = Expand(word, unknownParts, splitsWords: false)[0].Value;
         var isAppend = name != word.Name;
         var isArray = word.Value is ['(', ..];
         // An assignment may not run, as in a branch. The value still counts as known if the variable had no value
         // before, or had the same value.
         var isUnambiguous = isCertain || _values.GetValueOrDefault(name, value) == value;
-        var isKnown = unknown is [] && !isAppend && !isArray && isUnambiguous;
+        var isKnown = unknownParts is [] && !isAppend && !isArray && isUnambiguous;
         Set(name, isKnown ? value : null);
     }
 
     /// <summary>Removes a word's quotes and expands its variables. Returns the resulting words.</summary>
-    /// <param name="unknown">Receives the parts that cannot be expanded, and are left as written.</param>
+    /// <param name="unknownParts">Receives the parts that cannot be expanded, and are left as written.</param>
     /// <param name="splitsWords">Whether the value of a variable outside quotes is split at its blanks.</param>
-    public List<CibWord> Expand(CibWord word, List<CibWord> unknown, bool splitsWords = true)
+    public List<CibWord> Expand(CibWord word, List<CibWord> unknownParts, bool splitsWords = true)
     {
         var text = new StringBuilder();
         var isInDoubleQuotes = false;
@@ -111,7 +111,7 @@ internal sealed partial class ShellVariables
                 _ => part,
             };
             var isUnquotedExpansion = !isInDoubleQuotes && part is ['$', not '\'', ..];
-            if (value is null) unknown.Add(word.WithText(part));
+            if (value is null) unknownParts.Add(word.WithText(part));
             // Mark the blanks in the value with null characters, which no script contains, and split there below.
             else if (splitsWords && isUnquotedExpansion) value = string.Join('\0', value.Split());
             text.Append(CountAgainstLimit(value ?? part, word));
@@ -125,7 +125,7 @@ internal sealed partial class ShellVariables
     /// <summary>
     /// Expands the variables in a here-document. Quotes have no meaning there, and the text is not split into words.
     /// </summary>
-    public CibWord ExpandDocument(CibWord document, List<CibWord> unknown)
+    public CibWord ExpandDocument(CibWord document, List<CibWord> unknownParts)
     {
         // The shell expands nothing in a here-document whose delimiter is quoted, as in <<'EOF'.
         var isDelimiterQuoted = document.UnquotedLength == 0;
@@ -139,7 +139,7 @@ internal sealed partial class ShellVariables
             line += document.Text.AsSpan(lineCountedTo..match.Index).Count('\n');
             lineCountedTo = match.Index;
             var value = match.Value is ['\\', var escaped] ? $"{escaped}" : EvaluateExpansion(match);
-            if (value is null) unknown.Add(document.WithText(match.Value) with { Line = line });
+            if (value is null) unknownParts.Add(document.WithText(match.Value) with { Line = line });
             return CountAgainstLimit(value ?? match.Value, document);
         }));
     }
@@ -149,7 +149,7 @@ internal sealed partial class ShellVariables
     {
         _expandedLength += text.Length + 1;
         if (_expandedLength > MaxExpandedLength)
-            throw word.Fault("the variables and loops expand to more than 16 MiB; use 'pcs cluster cib' instead");
+            throw word.CreateFault("the variables and loops expand to more than 16 MiB; use 'pcs cluster cib' instead");
         return text;
     }
 

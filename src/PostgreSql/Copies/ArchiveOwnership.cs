@@ -111,7 +111,7 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
         {
             var archive = new ArchiveReader(paths, options, paths.Data, staged.Wal, jobSteps.Cancellation);
             if (HasOwnSegment(archive, record)) return;
-            var foreignItem = FindFile(archive);
+            var foreignItem = FindAnyArchivedFile(archive);
             // record.Former is set once the database has been upgraded.
             if (foreignItem is null && record.Former is null
                 && HasForeignBackup(options, record.System, staged, jobSteps))
@@ -145,11 +145,11 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
         var control = ControlFile.Read(paths);
         var history =
             new WalFolder(paths.Wal).ReadHistoryUpTo(new WalPosition(record.Timeline, control.Checkpoint.Lsn));
-        // NamesBefore lists the files of all timelines but the last. The current timeline is needed too, so append its
-        // end once more, as a dummy last timeline.
+        // ListFilesOfEarlierTimelines lists the files of all timelines but the last. The current timeline is needed
+        // too, so append its end once more, as a dummy last timeline.
         var extendedHistory = new TimelineHistory([.. history.Ends, history.End]);
         var segments =
-            ArchivedRange.NamesBefore(extendedHistory, control.SegmentSize).Where(WalFolder.IsSegment)
+            ArchivedRange.ListFilesOfEarlierTimelines(extendedHistory, control.SegmentSize).Where(WalFolder.IsSegment)
                 .Take(maxSegments);
         // The segments come newest first, so the index is a segment's age.
         return segments.Where((_, age) => age < recentSegments || int.IsPow2(age)).Any(IsOwnArchivedSegment);
@@ -165,7 +165,7 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
     /// Returns the name of some file in the archive, or null. The archive has no segment of this database, so any file
     /// belongs to another. History files are tried first, because they never expire.
     /// </summary>
-    private string? FindFile(ArchiveReader archive)
+    private string? FindAnyArchivedFile(ArchiveReader archive)
     {
         var timeline = archive.FetchHistoriesAbove(1).Keys.FirstOrDefault();
         if (timeline > 0) return WalFolder.HistoryName(timeline);
@@ -197,14 +197,14 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
         if (hasTablespaces || sizes[0].Bytes > MaxProbedBytes) return false;
         var ownBytes = sizes[0].Bytes;
         const int maxSizeFactor = 4;
-        var isLarger = false;
+        var isTooLarge = false;
         try
         {
             // The fetch calls this with the bytes fetched so far, and is aborted if the result is true.
             bool CheckTooLarge(long fetchedBytes)
             {
-                isLarger |= fetchedBytes > maxSizeFactor * ownBytes;
-                return isLarger;
+                isTooLarge |= fetchedBytes > maxSizeFactor * ownBytes;
+                return isTooLarge;
             }
 
             new BaseBackups(paths, options, jobSteps)
@@ -214,7 +214,7 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
         catch (IOException)
         {
             // A backup that was aborted for its size is another database's. Any other failure proves nothing.
-            return isLarger;
+            return isTooLarge;
         }
     }
 }

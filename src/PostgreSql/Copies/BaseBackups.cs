@@ -43,9 +43,9 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
     {
         // Without a pgBackRest stanza, the operator's command chooses the backup by the time.
         if (options.Stanza == "") return new BaseBackup(time);
-        var all = ListBackups();
-        var acceptsAnyDatabase = mayBeForeign && !all.Exists(each => each.System == system);
-        var candidates = all
+        var allBackups = ListBackups();
+        var acceptsAnyDatabase = mayBeForeign && !allBackups.Exists(each => each.System == system);
+        var candidates = allBackups
             .Where(each => each.Backup.Time <= time && each.End.Lsn <= endsBy)
             .Where(each =>
                 acceptsAnyDatabase || (each.System == system && BackupLabel.HistoryContains(history, each.End)));
@@ -86,7 +86,7 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
     /// <param name="isTooLarge">See <see cref="DataJobSteps.RunWithSizeProgress"/>.</param>
     public void Fetch(BaseBackup backup, StagedData staged, long estimatedBytes, Predicate<long>? isTooLarge = null)
     {
-        staged.Check();
+        staged.CheckFolders();
         Directory.CreateDirectory(staged.Data);
         ServerLog.Write($"fetch the base backup {backup.Label}".TrimEnd());
         var expectedBytes = backup.Bytes > 0 ? backup.Bytes : estimatedBytes;
@@ -94,7 +94,7 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
             staged, expectedBytes, programs => RunRestoreTool(programs, backup, staged), isTooLarge);
         var version = ServerPaths.ReadVersionFile(staged.Data);
         // The agent's own folder (Home) records the major version that the resource runs.
-        if (version != ServerPaths.ReadVersionFile(paths.Home))
+        if (version != ServerPaths.ReadVersionFile(paths.AgentFolder))
             throw new IOException(version is null
                 ? $"'{DatabaseSettings.BackupKey}' has left no database in %d"
                 : $"the backup is of PostgreSQL {version}: take a new one");
@@ -123,13 +123,15 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
     {
         if (options.Stanza != "")
         {
-            foreach (var oid in staged.Tablespaces.Keys) Directory.CreateDirectory(staged.Tablespace(oid));
+            foreach (var oid in staged.Tablespaces.Keys)
+                Directory.CreateDirectory(staged.GetTablespaceFolder(oid));
             // With --delta or --link-all, pgBackRest could delete files that are not ours.
             RunPgBackRest(
                 programs,
                 [
                     $"--pg1-path={staged.Data}", $"--set={backup.Label}", "--type=none", "--no-delta", "--no-link-all",
-                    .. staged.Tablespaces.Keys.Select(oid => $"--tablespace-map={oid}={staged.Tablespace(oid)}"),
+                    .. staged.Tablespaces.Keys
+                        .Select(oid => $"--tablespace-map={oid}={staged.GetTablespaceFolder(oid)}"),
                     "restore",
                 ]);
             return;
@@ -158,13 +160,13 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
             from backup in stanza.GetProperty("backup").EnumerateArray()
             from database in stanza.GetProperty("db").EnumerateArray()
             where GetDatabaseKey(database) == GetDatabaseKey(backup.GetProperty("database"))
-                && database.GetProperty("version").GetString() == $"{ServerPaths.ReadVersionFile(paths.Home)}"
+                && database.GetProperty("version").GetString() == $"{ServerPaths.ReadVersionFile(paths.AgentFolder)}"
                 // A backup of a stopped server has no WAL.
                 && backup.GetProperty("archive").GetProperty("stop").GetString() is not null
             let end = PositionOf(backup, "stop")
-            let found = ParseBackup(backup, end)
-            orderby found.Time
-            select (found, database.GetProperty("system-id").GetUInt64(), end, HasPageErrors(backup))).ToList());
+            let parsedBackup = ParseBackup(backup, end)
+            orderby parsedBackup.Time
+            select (parsedBackup, database.GetProperty("system-id").GetUInt64(), end, HasPageErrors(backup))).ToList());
 
     private static BaseBackup ParseBackup(JsonElement backup, WalPosition end) => new(
         Time: backup.GetProperty("timestamp").GetProperty("stop").GetInt64() * MicrosecondsPerSecond,

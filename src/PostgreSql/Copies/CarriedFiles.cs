@@ -18,7 +18,7 @@ internal sealed partial class CarriedFiles(ServerPaths paths)
     private const string BlockStart = "# Ocf has carried the following lines over from the former major version.\n";
     private const string BlockEnd = "# Here they end.\n";
 
-    private string Folder => paths.InHome("carried");
+    private string Folder => paths.InAgentFolder("carried");
 
     private string SettingsFile => Path.Combine(Folder, "settings");
 
@@ -41,13 +41,14 @@ internal sealed partial class CarriedFiles(ServerPaths paths)
         if (source.RelativeLogFolder is { } logs) Directory.CreateDirectory(Path.Combine($"{Folder}/data", logs));
 
         // Adapt the copy of postgresql.auto.conf to the new version and its paths.
-        var carried = paths with { Data = $"{Folder}/data" };
-        ServerLimits.RemoveNote(carried);
-        if (File.Exists(carried.AutoConfig)) ServerFiles.Edit(carried.AutoConfig, text => source.Relocate(text, paths));
+        var holdingPaths = paths with { Data = $"{Folder}/data" };
+        ServerLimits.RemoveNote(holdingPaths);
+        if (File.Exists(holdingPaths.AutoConfig))
+            ServerFiles.Edit(holdingPaths.AutoConfig, text => source.Relocate(text, paths));
 
         // If both versions use the same configuration file, neither its settings nor the files beside it need copying.
-        var isShared = source.Paths.Config == paths.Config;
-        if (!isShared)
+        var isConfigShared = source.Paths.Config == paths.Config;
+        if (!isConfigShared)
         {
             foreach (var entry in source.ConfigEntries) programs.Run("cp", "-a", entry, $"{Folder}/rules");
         }
@@ -57,7 +58,7 @@ internal sealed partial class CarriedFiles(ServerPaths paths)
 
         // The settings file marks the collection as complete, so everything else must be on disk before it.
         programs.Run("sync", "--file-system", Folder);
-        var settings = isShared ? "" : $"{source.Relocate(source.Settings, paths)}port = {port}\n";
+        var settings = isConfigShared ? "" : $"{source.Relocate(source.Settings, paths)}port = {port}\n";
         ServerFiles.WriteIfChanged(SettingsFile, settings);
     }
 

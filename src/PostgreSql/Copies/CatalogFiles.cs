@@ -17,12 +17,12 @@ internal sealed class CatalogFiles(ServerPaths paths, int pageSize)
     private const uint FirstUnpinnedOid = 12000;
 
     /// <summary>The TOAST table of <c>pg_statistic</c>, in which autovacuum numbers long values by OIDs.</summary>
-    private const uint LongStatistics = 2840;
+    private const uint StatisticsToastOid = 2840;
 
     /// <summary>
     /// The catalog of large objects. A user can choose the OID of a large object, so any row in it counts as user data.
     /// </summary>
-    private const uint LargeObjects = 2995;
+    private const uint LargeObjectCatalogOid = 2995;
 
     /// <summary>
     /// Byte offsets in a page of <c>pd_lower</c>, <c>pd_special</c> and the item pointers, and in a row of
@@ -59,7 +59,7 @@ internal sealed class CatalogFiles(ServerPaths paths, int pageSize)
         var relation = OidOf(file);
         if (relation >= FirstUserOid) return false;
         // The rows of these tables do not begin with the OID of an object, so they cannot be checked.
-        if (relation is LongStatistics or >= FirstUnpinnedOid) return true;
+        if (relation is StatisticsToastOid or >= FirstUnpinnedOid) return true;
         using var stream = File.OpenRead(file);
         var page = new byte[pageSize];
         while (stream.ReadAtLeast(page, pageSize, throwOnEndOfStream: false) == pageSize)
@@ -70,7 +70,7 @@ internal sealed class CatalogFiles(ServerPaths paths, int pageSize)
             if (isIndex) return true;
 
             // No OID is below zero, so any large object fails the check.
-            var oidLimit = relation == LargeObjects ? 0 : FirstUserOid;
+            var oidLimit = relation == LargeObjectCatalogOid ? 0 : FirstUserOid;
             if (!HasOnlyOidsBelow(oidLimit, page)) return false;
         }
 

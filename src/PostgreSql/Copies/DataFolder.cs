@@ -20,7 +20,7 @@ internal sealed class DataFolder(ServerPaths paths)
     private readonly DataParts _parts = new(paths);
 
     /// <summary>The cached control file, and the modification time at which it was read.</summary>
-    private (DateTime Written, ControlFile? File) _control;
+    private (DateTime Written, ControlFile? File) _cachedControl;
 
     /// <summary>The cached end of the WAL, and the control file for which it was found.</summary>
     private (ControlFile? For, WalEnd? End) _cachedWalEnd;
@@ -42,7 +42,7 @@ internal sealed class DataFolder(ServerPaths paths)
     /// The id of this copy: the content of the id file combined with that file's creation time. A restored backup has
     /// the same content but older data, and must not be mistaken for the copy that acknowledged a write.
     /// </summary>
-    public ulong Id => WalText.ParseHex(ServerFiles.Read(IdFile).Trim()) ^ Libc.BirthOf(IdFile);
+    public ulong Id => WalText.ParseHex(ServerFiles.Read(IdFile).Trim()) ^ Libc.GetBirthTime(IdFile);
 
     /// <summary>
     /// Whether the directory holds a freshly created, unused database, such as Debian's package leaves on each node.
@@ -87,16 +87,16 @@ internal sealed class DataFolder(ServerPaths paths)
     private string IdFile => paths.InData(IdName);
 
     /// <summary>The file that holds the id of a copy that replayed WAL while one of its folders was missing.</summary>
-    private string SpoiledFile => paths.InHome("spoiled");
+    private string SpoiledCopyIdFile => paths.InAgentFolder("spoiled");
 
     private ControlFile Control
     {
         get
         {
             var written = File.GetLastWriteTimeUtc(paths.InData("global/pg_control"));
-            if (written != _control.Written) _control = (written, null);
-            _control.File ??= ControlFile.Read(paths);
-            return _control.File;
+            if (written != _cachedControl.Written) _cachedControl = (written, null);
+            _cachedControl.File ??= ControlFile.Read(paths);
+            return _cachedControl.File;
         }
     }
 
@@ -122,7 +122,7 @@ internal sealed class DataFolder(ServerPaths paths)
         bool IsNewlyRestored() => !_isIdRenewed && File.Exists(paths.InData("backup_label"));
         if (!File.Exists(IdFile) || IsNewlyRestored()) RenewId();
         if (_parts.FindMissing(Id) is { } missing) return CreateIncompleteCopy(missing);
-        if (ServerFiles.Read(SpoiledFile) == $"{Id:x16}")
+        if (ServerFiles.Read(SpoiledCopyIdFile) == $"{Id:x16}")
             return CreatePartialCopy("it has replayed WAL while a disk was missing, and needs a new copy");
 
         // Search for the end of the WAL only if the control file has changed, or the last search has failed.
@@ -153,7 +153,7 @@ internal sealed class DataFolder(ServerPaths paths)
             TimeSpan.FromSeconds(1));
         if (isComplete) return null;
         // A standby may already have replayed WAL into the wrong files, so mark its copy as needing replacement.
-        if (!isPrimary) ServerFiles.WriteIfChanged(SpoiledFile, $"{Id:x16}");
+        if (!isPrimary) ServerFiles.WriteIfChanged(SpoiledCopyIdFile, $"{Id:x16}");
         var serverState = isPrimary ? ServerState.Primary : ServerState.Starting;
         return CreateIncompleteCopy(missing ?? "") with { Server = serverState };
     }

@@ -27,10 +27,10 @@ internal sealed partial class DataJobSteps(ServerPaths paths, ManagedServer serv
     public CancellationToken Cancellation => cancellation;
 
     /// <summary>Handles the data that the job replaces.</summary>
-    public PreviousData Previous => new(paths, Programs);
+    public PreviousDataMover PreviousData => new(paths, Programs);
 
     /// <summary>The server's startup process, which replays WAL; null if there is none.</summary>
-    public ServerProcess? Startup => server.Processes[ServerProcess.Startup].FirstOrDefault();
+    public ServerProcess? StartupProcess => server.Processes[ServerProcess.Startup].FirstOrDefault();
 
     /// <summary>The progress of the program that fills the data directory.</summary>
     public int Percent { get; private set; }
@@ -44,7 +44,8 @@ internal sealed partial class DataJobSteps(ServerPaths paths, ManagedServer serv
     {
         // Aside is the folder to which the old data is moved; empty means none. The mark also records the target of
         // the old pg_wal link, and the tablespace folders of both the old and the new data.
-        var mark = new RebuildMark(stage, Aside: "", Previous.WalLink, [.. Previous.Tablespaces.Union(tablespaces)]);
+        var mark =
+            new RebuildMark(stage, Aside: "", PreviousData.WalLink, [.. PreviousData.Tablespaces.Union(tablespaces)]);
         mark.Write(paths);
         return mark;
     }
@@ -81,18 +82,18 @@ internal sealed partial class DataJobSteps(ServerPaths paths, ManagedServer serv
     public bool TryReplayUntil(Func<bool> isDone, Action? onOutOfWal = null)
     {
         var segments = new HashSet<string>();
-        var stall = Stopwatch.StartNew();
+        var sinceLastSegment = Stopwatch.StartNew();
         while (!Postmaster.WaitFor(isDone, PollInterval))
         {
             cancellation.ThrowIfCancellationRequested();
-            var startup = Startup;
+            var startup = StartupProcess;
             var isNewSegment = segments.Add(startup?.FindOpenSegment() ?? "");
-            if (isNewSegment) stall.Restart();
+            if (isNewSegment) sinceLastSegment.Restart();
             if (startup is { IsOutOfWal: true }) onOutOfWal?.Invoke();
             var hasNoWalSource = startup is { IsOutOfWal: true } && !server.Processes.Contains(ServerProcess.Receiver);
             // Give up sooner if neither a WAL receiver nor the caller can supply more WAL.
             var timeout = hasNoWalSource && onOutOfWal is null ? ReplayTimeout : SilenceTimeout;
-            if (stall.Elapsed > timeout) return false;
+            if (sinceLastSegment.Elapsed > timeout) return false;
         }
 
         return true;

@@ -14,25 +14,25 @@ namespace Ocf.PostgreSql;
 internal sealed class DataParts(ServerPaths paths)
 {
     /// <summary>The line of the list file which records that the data directory is on its own disk.</summary>
-    private const string Mounted = "mounted";
+    private const string MountedMarker = "mounted";
 
     /// <summary>
-    /// The file that records the folders. Line 1 is the id of the copy. Line 2 is <see cref="Mounted"/> or empty. Each
-    /// further line has the name, creation time and inode of one folder, separated by spaces.
+    /// The file that records the folders. Line 1 is the id of the copy. Line 2 is <see cref="MountedMarker"/> or empty.
+    /// Each further line has the name, creation time and inode of one folder, separated by spaces.
     /// </summary>
-    private string ListFile => paths.InHome("parts");
+    private string ListFile => paths.InAgentFolder("parts");
 
     private string[] RecordedLines => ServerFiles.Read(ListFile).Split('\n');
 
     /// <summary>Whether the data directory is on another device than the agent's own folder.</summary>
-    private bool IsMounted => Libc.IdentityOf(paths.Data)?.Device is { } device
-        && device != Libc.IdentityOf(paths.Home)?.Device;
+    private bool IsOnOwnDisk => Libc.GetIdentity(paths.Data)?.Device is { } device
+        && device != Libc.GetIdentity(paths.AgentFolder)?.Device;
 
     /// <summary>
     /// Checks, before a new copy is made in an empty data directory, that the directory is not a bare mount point.
     /// Returns an error message if it used to be on its own disk and no longer is, and otherwise null.
     /// </summary>
-    public string? FindUnmounted() => RecordedLines.Contains(Mounted) && !IsMounted
+    public string? FindUnmounted() => RecordedLines.Contains(MountedMarker) && !IsOnOwnDisk
         ? $"{paths.Data} is no longer on a disk of its own: mount that, or delete {ListFile} for a new copy there"
         : null;
 
@@ -51,21 +51,21 @@ internal sealed class DataParts(ServerPaths paths)
         var recordedLines = RecordedLines is [var recordedId, .. var rest] && recordedId == $"{id:x16}" ? rest : [];
 
         // Build the new content of the list file, and compare each folder's line with the recorded one.
-        List<string> lines = [$"{id:x16}", IsMounted ? Mounted : ""];
+        List<string> newLines = [$"{id:x16}", IsOnOwnDisk ? MountedMarker : ""];
         foreach (var (path, folder) in ListParts())
         {
             if (folder is null) return DescribeMissing(path);
             var prefix = $"{Path.GetFileName(path)} ";
             var recorded = Array.Find(recordedLines, each => each.StartsWith(prefix, StringComparison.Ordinal));
             if (recorded is null) TouchFolder(folder);
-            var current = $"{prefix}{Libc.BirthOf(folder)} {Libc.IdentityOf(folder)?.Inode}";
-            lines.Add(current);
+            var current = $"{prefix}{Libc.GetBirthTime(folder)} {Libc.GetIdentity(folder)?.Inode}";
+            newLines.Add(current);
             if (recorded is not null && recorded != current && !IsRenumberedByOverlay(folder, recorded))
-                return $"{TargetOf(path)} is not the folder that this copy has used: mount its disk, or delete "
+                return $"{ResolveLink(path)} is not the folder that this copy has used: mount its disk, or delete "
                     + $"{ListFile} if you have moved it there whole";
         }
 
-        ServerFiles.WriteIfChanged(ListFile, string.Join('\n', lines));
+        ServerFiles.WriteIfChanged(ListFile, string.Join('\n', newLines));
         return null;
     }
 
@@ -98,7 +98,7 @@ internal sealed class DataParts(ServerPaths paths)
     /// </summary>
     private static bool IsRenumberedByOverlay(string folder, string line)
     {
-        var birth = Libc.BirthOf(folder);
+        var birth = Libc.GetBirthTime(folder);
         var hasSameCreationTime = birth != 0 && line.Split(' ')[1] == $"{birth}";
         return hasSameCreationTime
             && new DriveInfo(folder).DriveFormat.StartsWith("overlay", StringComparison.Ordinal);
@@ -120,8 +120,8 @@ internal sealed class DataParts(ServerPaths paths)
         }
     }
 
-    private static string TargetOf(string path) => new FileInfo(path).LinkTarget ?? path;
+    private static string ResolveLink(string path) => new FileInfo(path).LinkTarget ?? path;
 
     private string DescribeMissing(string path) =>
-        $"its files in {TargetOf(path)} are missing: mount that disk, or move {paths.Data} away for a new copy";
+        $"its files in {ResolveLink(path)} are missing: mount that disk, or move {paths.Data} away for a new copy";
 }

@@ -109,7 +109,7 @@ internal sealed partial class NodeConfiguration(ServerPaths paths, string cluste
         var rules = Comment().Replace(ServerFiles.ReadIfAccessible(file), "");
         // For a path such as rules/local.conf, the entry is the whole folder "rules".
         var names = RuleInclusion().Matches(rules)
-            .Select(each => FirstPartOf(each.Groups["path"].Value))
+            .Select(each => GetFirstPathComponent(each.Groups["path"].Value))
             .Where(name => name is not ("" or ".."));
         var entries = names.Select(name => Path.Combine(folder, name)).Where(Path.Exists).ToList();
         return depth == maxDepth
@@ -118,7 +118,8 @@ internal sealed partial class NodeConfiguration(ServerPaths paths, string cluste
     }
 
     /// <summary>Returns the first component of a relative path, or an empty string for an absolute path.</summary>
-    private static string FirstPartOf(string path) => path.Split('/').SkipWhile(part => part == ".").FirstOrDefault("");
+    private static string GetFirstPathComponent(string path) =>
+        path.Split('/').SkipWhile(part => part == ".").FirstOrDefault("");
 
     /// <summary>
     /// Whether the line sets Debian's default <c>cluster_name</c>, which is derived from the folder and so contains the
@@ -139,7 +140,7 @@ internal sealed partial class NodeConfiguration(ServerPaths paths, string cluste
         var words = pathSettings.SelectMany(line => WordSeparator().Split(line.Value).Append(line.Value));
         // With the slashes appended, a word matches the entry itself and anything below it, but not a longer name.
         return words.Any(word => $"{word}/".StartsWith($"{entry}/", StringComparison.Ordinal)
-            || (mayBeRelative && FirstPartOf(word) == Path.GetFileName(entry)));
+            || (mayBeRelative && GetFirstPathComponent(word) == Path.GetFileName(entry)));
     }
 
     /// <summary>Matches the name of a setting whose value may contain paths.</summary>

@@ -14,7 +14,7 @@ internal sealed class OriginNote(ServerPaths paths)
     public CopyOrigin Origin =>
         _cached ??= Enum.TryParse<CopyOrigin>(ServerFiles.Read(NoteFile), out var origin) ? origin : CopyOrigin.None;
 
-    private string NoteFile => paths.InHome("origin");
+    private string NoteFile => paths.InAgentFolder("origin");
 
     public void Write(CopyOrigin origin)
     {

@@ -24,7 +24,7 @@ internal sealed partial record OwnedFiles(string Folder, Func<string, bool> IsOw
 
     /// <summary>The disk space that the owned files occupy, including those in subfolders.</summary>
     public long Bytes =>
-        OwnedEntries.Sum(each => Disks.IsFolder(each) ? Subfolder(each).Bytes : Libc.AllocatedBytesOf(each));
+        OwnedEntries.Sum(each => Disks.IsFolder(each) ? Subfolder(each).Bytes : Libc.GetAllocatedBytes(each));
 
     public bool HasFiles => OwnedEntries.Any(each => !Disks.IsFolder(each) || Subfolder(each).HasFiles);
 
@@ -46,7 +46,7 @@ internal sealed partial record OwnedFiles(string Folder, Func<string, bool> IsOw
     /// </summary>
     public static OwnedFiles Tablespace(string folder, ServerPaths paths)
     {
-        var versionPrefix = $"PG_{ServerPaths.ReadVersionFile(paths.Home)}_";
+        var versionPrefix = $"PG_{ServerPaths.ReadVersionFile(paths.AgentFolder)}_";
         return new(folder, name =>
             name.StartsWith(versionPrefix, StringComparison.Ordinal) && DataNames().IsMatch($"pg_tblspc/0/{name}"));
     }

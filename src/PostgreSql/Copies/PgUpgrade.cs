@@ -10,65 +10,65 @@ namespace Ocf.PostgreSql;
 /// The paths of the keeper that runs the upgrade. The temporary servers read their configuration from its folder, which
 /// is how a stop finds them.
 /// </param>
-/// <param name="old">The paths of the old version.</param>
-/// <param name="next">The paths of the new version.</param>
-internal sealed class PgUpgrade(ServerPaths keeper, ServerPaths old, ServerPaths next, string user)
+/// <param name="oldVersion">The paths of the old version.</param>
+/// <param name="newVersion">The paths of the new version.</param>
+internal sealed class PgUpgrade(ServerPaths keeper, ServerPaths oldVersion, ServerPaths newVersion, string user)
 {
     private const string OutputFolder = "pg_upgrade_output.d";
 
     /// <summary>Settings that isolate the temporary servers from clients, standbys and the archive.</summary>
     private string IsolationSettings => string.Concat(
-        OperatorSettings.FormatLine("hba_file", keeper.InHome("upgrade-hba.conf")),
+        OperatorSettings.FormatLine("hba_file", keeper.InAgentFolder("upgrade-hba.conf")),
         "listen_addresses = ''\nssl = off\narchive_mode = off\nwal_recycle = off\nsynchronous_standby_names = ''\n",
         "shared_buffers = 128MB\nhuge_pages = off\nlogging_collector = off\ndefault_transaction_read_only = off\n");
 
-    private string OldConfig => keeper.InHome("upgrade-old.conf");
+    private string OldConfig => keeper.InAgentFolder("upgrade-old.conf");
 
-    private string NewConfig => keeper.InHome("upgrade-new.conf");
+    private string NewConfig => keeper.InAgentFolder("upgrade-new.conf");
 
     /// <summary>
     /// Creates the empty database of the new version, and the configuration of both temporary servers.
     /// </summary>
     /// <param name="settings">The settings of the new version, which may name libraries that the data needs.</param>
-    public void Prepare(ServerPrograms programs, string data, string? wal, string settings)
+    public void Prepare(ServerPrograms programs, string newDataDirectory, string? walDirectory, string settings)
     {
-        var control = ControlFile.Read(old);
+        var control = ControlFile.Read(oldVersion);
         // The new database must use checksums exactly if the old one does. From version 18 on they are the default.
         string[] checksums = [];
         if (control.NumberOf("Data page checksum version") != 0) checksums = ["--data-checksums"];
         else if (ServerPaths.QueryProgramVersion(programs) >= 18) checksums = ["--no-data-checksums"];
         var isSharedWithGroup =
-            !OperatingSystem.IsWindows() && File.GetUnixFileMode(old.Data).HasFlag(UnixFileMode.GroupRead);
+            !OperatingSystem.IsWindows() && File.GetUnixFileMode(oldVersion.Data).HasFlag(UnixFileMode.GroupRead);
         string[] groupAccess = isSharedWithGroup ? ["--allow-group-access"] : [];
-        string[] walFolder = wal is null ? [] : [$"--waldir={wal}"];
+        string[] walFolder = walDirectory is null ? [] : [$"--waldir={walDirectory}"];
         programs.Run(
         [
-            "initdb", "--no-sync", "--auth-local=peer", "--auth-host=scram-sha-256", "-U", user, "-D", data,
+            "initdb", "--no-sync", "--auth-local=peer", "--auth-host=scram-sha-256", "-U", user, "-D", newDataDirectory,
             // initdb expects the size of a WAL segment in MiB.
             $"--wal-segsize={control.SegmentSize >> 20}", .. checksums, .. groupAccess, .. walFolder,
         ]);
-        File.WriteAllText(keeper.InHome("upgrade-hba.conf"), $"local all \"{user}\" peer\n");
+        File.WriteAllText(keeper.InAgentFolder("upgrade-hba.conf"), $"local all \"{user}\" peer\n");
         File.WriteAllText(
-            OldConfig, $"include {ServerSettings.Quote(ServerSettings.GetFilePath(old))}\n{IsolationSettings}");
+            OldConfig, $"include {ServerSettings.Quote(ServerSettings.GetFilePath(oldVersion))}\n{IsolationSettings}");
         File.WriteAllText(NewConfig, $"max_replication_slots = 80\n{settings}\n{IsolationSettings}");
     }
 
     /// <summary>
     /// Brings the old data into the state of a cleanly stopped primary, the only state that <c>pg_upgrade</c> accepts.
-    /// A run in single-user mode completes the recovery, and writes a checkpoint. Writing that WAL is safe, because this
-    /// copy was the last to write on its timeline.
+    /// A run in single-user mode completes the recovery, and writes a checkpoint. Writing that WAL is safe, because
+    /// this copy was the last to write on its timeline.
     /// </summary>
     public void StopOldAsPrimary(CancellationToken cancellation)
     {
-        DurableFile.Delete(old.InData("standby.signal"));
-        if (ControlFile.Read(old).State != "shut down")
-            new ServerPrograms(old, cancellation).Run(
-                "postgres", "--single", "-D", old.Data, "-c", $"config_file={OldConfig}", "postgres");
+        DurableFile.Delete(oldVersion.InData("standby.signal"));
+        if (ControlFile.Read(oldVersion).State != "shut down")
+            new ServerPrograms(oldVersion, cancellation).Run(
+                "postgres", "--single", "-D", oldVersion.Data, "-c", $"config_file={OldConfig}", "postgres");
     }
 
     /// <summary>Runs <c>pg_upgrade</c>. If it fails, its log files are saved in the keeper's folder.</summary>
     /// <param name="extraArguments">Further arguments for <c>pg_upgrade</c>.</param>
-    public void Run(ServerPrograms programs, string data, params string[] extraArguments)
+    public void Run(ServerPrograms programs, string newDataDirectory, params string[] extraArguments)
     {
         const int maxErrorLines = 20;
         var outputLines = new List<string>();
@@ -79,25 +79,28 @@ internal sealed class PgUpgrade(ServerPaths keeper, ServerPaths old, ServerPaths
             programs.Run(
                 CaptureLine,
                 [
-                    "sh", "-c", """cd "$0" && exec "$@" 3>&-""", keeper.Home, Path.Combine(next.Programs, "pg_upgrade"),
-                    "-b", old.Programs, "-B", next.Programs, "-d", old.Data, "-D", data, "-U", user,
+                    "sh", "-c", """cd "$0" && exec "$@" 3>&-""", keeper.AgentFolder,
+                    Path.Combine(newVersion.Programs, "pg_upgrade"),
+                    "-b", oldVersion.Programs, "-B", newVersion.Programs, "-d", oldVersion.Data, "-D", newDataDirectory,
+                    "-U", user,
                     "-o", $"-c config_file='{OldConfig}'", "-O", $"-c config_file='{NewConfig}'", .. extraArguments,
                 ]);
         }
         catch (IOException) when (outputLines.Count > 0)
         {
             // Save the tool's log folder, and make the error message point to the saved copy.
-            var savedOutput = keeper.InHome(OutputFolder);
+            var savedOutput = keeper.InAgentFolder(OutputFolder);
             if (Directory.Exists(savedOutput)) ServerFiles.Remove(savedOutput);
-            if (Directory.Exists($"{data}/{OutputFolder}"))
-                new ServerPrograms(keeper).Run("cp", "-a", $"{data}/{OutputFolder}", savedOutput);
+            if (Directory.Exists($"{newDataDirectory}/{OutputFolder}"))
+                new ServerPrograms(keeper).Run("cp", "-a", $"{newDataDirectory}/{OutputFolder}", savedOutput);
             throw new IOException(
-                $"pg_upgrade: {string.Join(' ', outputLines).Replace($"{data}/{OutputFolder}", savedOutput)}");
+                $"pg_upgrade: "
+                + $"{string.Join(' ', outputLines).Replace($"{newDataDirectory}/{OutputFolder}", savedOutput)}");
         }
         finally
         {
             // Stop the new version's temporary server, in case the tool has left it running.
-            new Postmaster(next with { Data = data }).Stop(TimeSpan.Zero);
+            new Postmaster(newVersion with { Data = newDataDirectory }).Stop(TimeSpan.Zero);
         }
 
         // Keep only the output after the last successful step, which describes the error.

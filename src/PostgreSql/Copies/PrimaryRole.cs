@@ -29,7 +29,7 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
     /// Measures the time since the role began. It is reset when the first checkpoint is requested, and then stays at
     /// zero, so that no second one is requested.
     /// </summary>
-    private readonly Stopwatch _untilFirstCheckpoint = Stopwatch.StartNew();
+    private readonly Stopwatch _firstCheckpointTimer = Stopwatch.StartNew();
     private readonly Stopwatch _flushStallTimer = new();
     private ulong _lastFlushedLsn;
 
@@ -37,7 +37,7 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
     private ulong? _barrier;
 
     /// <summary>Whether commits may have waited for no standby since the last barrier.</summary>
-    private bool _wasAsynchronous;
+    private bool _mayHaveBeenAsynchronous;
 
     /// <summary>How often somebody else had changed the agent's settings, as of the last observation.</summary>
     private int _lastOverrideCount = server.OverrideCount;
@@ -46,23 +46,24 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
 
     public void Apply(SyncRule rule)
     {
-        _wasAsynchronous |= server.Rule.IsAlone;
+        _mayHaveBeenAsynchronous |= server.Rule.IsAlone;
         server.Rule = rule;
         _barrier = null;
     }
 
     /// <summary>
-    /// Returns the report <paramref name="copy"/> with the primary's state filled in. <paramref name="isApplied"/> says
-    /// whether the settings are written, and every server process has been signalled to reload them.
+    /// Returns the report <paramref name="copy"/> with the primary's state filled in.
+    /// <paramref name="areSettingsApplied"/> says whether the settings are written, and every server process has been
+    /// signalled to reload them.
     /// </summary>
-    public LocalCopy Observe(LocalCopy copy, bool isApplied)
+    public LocalCopy Observe(LocalCopy copy, bool areSettingsApplied)
     {
         // Somebody else has changed the agent's settings, so the rule may not have been in force meanwhile.
         if (_lastOverrideCount != server.OverrideCount)
         {
             _lastOverrideCount = server.OverrideCount;
             _barrier = null;
-            _wasAsynchronous = true;
+            _mayHaveBeenAsynchronous = true;
         }
         // Query the functions directly, because the view pg_stat_replication would wait for a lock on pg_authid.
         var senders = server.Query($"""
@@ -73,15 +74,16 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
             from pg_stat_get_wal_senders() sender join pg_stat_get_activity(null) using (pid)
             """);
         // Check the rule before reading the flushed position, because that position may become the barrier.
-        var hasRuleTakenEffect = _barrier is null && isApplied && (server.Rule.IsAlone || IsRuleAppliedBy(senders));
-        var flushed = ReadFlushed();
+        var hasRuleTakenEffect =
+            _barrier is null && areSettingsApplied && (server.Rule.IsAlone || IsRuleAppliedBy(senders));
+        var flushed = ReadFlushedLsnAndTimeStall();
         var timeline = history.End.Timeline;
         if (hasRuleTakenEffect)
         {
             _barrier = flushed;
-            _wasAsynchronous = false;
+            _mayHaveBeenAsynchronous = false;
         }
-        if (_barrier is not null && _untilFirstCheckpoint.Elapsed > CheckpointDelay) RequestCheckpoint();
+        if (_barrier is not null && _firstCheckpointTimer.Elapsed > CheckpointDelay) RequestCheckpoint();
 
         var streams =
             from sender in senders
@@ -110,7 +112,7 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
     /// advance and some process is in a WAL write at every check. Unflushed WAL alone proves nothing, because an open
     /// transaction's WAL may stay in memory.
     /// </summary>
-    private ulong ReadFlushed()
+    private ulong ReadFlushedLsnAndTimeStall()
     {
         var row = server.Query("""
             select pg_current_wal_flush_lsn(), exists (select from pg_stat_get_activity(null)
@@ -130,7 +132,7 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
     /// </summary>
     private void RequestCheckpoint()
     {
-        _untilFirstCheckpoint.Reset();
+        _firstCheckpointTimer.Reset();
         _ = Background.Run(() =>
         {
             using var session = server.Sessions.Connect(ManagedServer.Timeout);
@@ -148,7 +150,7 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
             senders.Where(sender => sender[IsSynchronousColumn] == "t").Select(sender => sender[NameColumn]);
         var areAllAwaited = synchronousNames.All(
             name => server.Rule.Awaited.Select(ServerSettings.GetApplicationName).Contains(name));
-        return areAllAwaited && (!_wasAsynchronous || HasCheckpointerReloaded());
+        return areAllAwaited && (!_mayHaveBeenAsynchronous || HasCheckpointerReloaded());
     }
 
     /// <summary>

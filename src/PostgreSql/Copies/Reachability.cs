@@ -17,7 +17,7 @@ internal sealed class Reachability(NodeId self)
     private readonly Stopwatch _sinceProbe = new();
     private Task<CopyNode[]>? _probe;
     private CopyNode[] _unreachable = [];
-    private NodeSet _probed;
+    private NodeSet _probedNodes;
 
     /// <summary>Starts a probe if one is due, and adds the latest result to the copy's state.</summary>
     public LocalCopy AddTo(LocalCopy copy, CopyContext context)
@@ -28,15 +28,15 @@ internal sealed class Reachability(NodeId self)
         var skipsProbe = !acceptsSessions || context.Nodes.Length < 2;
 
         // The targets are this node, and the node of each standby that streams from it.
-        var nodes = skipsProbe
+        var targetNodes = skipsProbe
             ? NodeSet.Empty
             : copy.Streams.Aggregate(NodeSet.Of(self), (all, each) => all + each.Copy.Node);
-        if (nodes != _probed || _sinceProbe.Elapsed > ProbeInterval)
+        if (targetNodes != _probedNodes || _sinceProbe.Elapsed > ProbeInterval)
         {
-            _probed = nodes;
-            _unreachable = Array.FindAll(_unreachable, each => nodes.Contains(each.Id));
+            _probedNodes = targetNodes;
+            _unreachable = Array.FindAll(_unreachable, each => targetNodes.Contains(each.Id));
             _probe = FindUnreachableAsync(
-                Array.FindAll(context.Nodes, each => nodes.Contains(each.Id)),
+                Array.FindAll(context.Nodes, each => targetNodes.Contains(each.Id)),
                 ServerOptions.ParseNumber(context.Options.Port) ?? 0);
             _sinceProbe.Restart();
         }

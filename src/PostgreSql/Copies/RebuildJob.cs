@@ -27,7 +27,7 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
     /// <summary>Whether the rewind failed although the source was available, so that only a new copy helps.</summary>
     public bool NeedsNewCopy { get; private set; }
 
-    private PreviousData PreviousData => jobSteps.Previous;
+    private PreviousDataMover PreviousData => jobSteps.PreviousData;
 
     /// <summary>
     /// Creates the database. If the distribution's package has left an unused ("pristine") database, that one is kept
@@ -40,7 +40,7 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         if (RebuildMark.Read(paths) is not null || !_data.IsPristine)
         {
             var staged = new StagedData(paths, tablespaces: []);
-            staged.Check();
+            staged.CheckFolders();
 
             // MoveDataAway writes a mark with the stage Clearing, so call it only if there is data. After a crash that
             // mark would make an empty directory look like a partial database, and block the next attempt.
@@ -74,9 +74,9 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
             OwnedFiles.TablespacesOf(paths.Data).UnionBy(source.Tablespaces, each => each.Key).ToDictionary();
         var staged = CheckFolders(tablespaces);
         if (FindRewindObstacle(source, tablespaces) is { } obstacle) throw AbandonRewind(source, obstacle);
-        if (new WalFolder(paths.Wal).ListFilesBetween(fork, end.Lsn, _data.SegmentSize) is not { } diverged)
+        if (new WalFolder(paths.Wal).ListFilesBetween(fork, end.Lsn, _data.SegmentSize) is not { } divergedWalFiles)
             throw AbandonRewind(source, "the diverged WAL is not complete");
-        PreviousData.SetWalAside(diverged, end.Timeline, fork);
+        PreviousData.SetWalAside(divergedWalFiles, end.Timeline, fork);
         if (!TryStopCleanlyPastFork(fork))
             throw AbandonRewind(source, $"the server does not stop cleanly; see {paths.Log}");
 
@@ -189,13 +189,13 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
     /// </summary>
     private StagedData CheckFolders(Dictionary<string, string> tablespaces)
     {
-        var ownFolders = Array.ConvertAll(PreviousData.Tablespaces, Libc.IdentityOf);
+        var ownFolders = Array.ConvertAll(PreviousData.Tablespaces, Libc.GetIdentity);
         foreach (var folder in tablespaces.Values)
-            if (!ownFolders.Contains(Libc.IdentityOf(folder)) && OwnedFiles.Tablespace(folder, paths).HasFiles)
+            if (!ownFolders.Contains(Libc.GetIdentity(folder)) && OwnedFiles.Tablespace(folder, paths).HasFiles)
                 throw new IOException($"the primary has a tablespace in {folder}, which has other data here: "
-                    + $"move its PG_{ServerPaths.ReadVersionFile(paths.Home)}_* away");
+                    + $"move its PG_{ServerPaths.ReadVersionFile(paths.AgentFolder)}_* away");
         var staged = new StagedData(paths, tablespaces);
-        staged.Check();
+        staged.CheckFolders();
         return staged;
     }
 
@@ -204,7 +204,7 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
     private long CheckRoomForCopy(RepairSource source)
     {
         var sizes = source.MeasureSizes(isForRewind: false);
-        var needs = sizes.Select(each => (PartOf(each.Key, source.Tablespaces).Folder, each.Value));
+        var needs = sizes.Select(each => (GetLocalPart(each.Key, source.Tablespaces).Folder, each.Value));
         if (Disks.FindShortage(needs) is { } shortage) throw new IOException(shortage);
         return sizes.Values.Sum();
     }
@@ -217,7 +217,7 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
             // A rewind needs room only for what each part of the source has beyond the local one.
             return Disks.FindShortage(
                 from size in source.MeasureSizes(isForRewind: true)
-                let part = PartOf(size.Key, tablespaces)
+                let part = GetLocalPart(size.Key, tablespaces)
                 select (part.Folder, size.Value - part.Bytes));
         }
         catch (IOException fault)
@@ -230,7 +230,7 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
     /// Returns the local files of one part of the database: a tablespace, the WAL or the data directory.
     /// <paramref name="name"/> is a key in the result of <see cref="RepairSource.MeasureSizes"/>.
     /// </summary>
-    private OwnedFiles PartOf(string name, Dictionary<string, string> tablespaces)
+    private OwnedFiles GetLocalPart(string name, Dictionary<string, string> tablespaces)
     {
         if (tablespaces.TryGetValue(name, out var folder)) return OwnedFiles.Tablespace(folder, paths);
         return name == "pg_wal" ? OwnedFiles.Wal(paths.Wal) : OwnedFiles.Data(paths.Data);
@@ -254,7 +254,7 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
             if (isShutDown && (control.ConsistentFrom > fork || control.Checkpoint.Lsn >= fork)) return true;
             if (starts == maxStarts) return false;
             server.Start();
-            jobSteps.TryReplayUntil(() => server.IsConsistent() && jobSteps.Startup is { IsOutOfWal: true });
+            jobSteps.TryReplayUntil(() => server.IsConsistent() && jobSteps.StartupProcess is { IsOutOfWal: true });
         }
     }
 
@@ -312,7 +312,7 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         _archiveQueue.MarkDone(_archiveQueue.ReadyNames);
         _data.RenewId();
         // The consistency point may lie just after an idle source's last record, so make it write another.
-        source.WriteRecord();
+        source.WriteWalRecord();
         var fetch = new WalFetch(paths, server.Context.Options, source, jobSteps.Cancellation);
         // The position from which WAL must still be fetched from the archive; null if the primary has the rest.
         var nextLsn = mayNeedArchive ? fetch.Run(BackupLabel.ReadStart(paths.Data).Lsn) : null;

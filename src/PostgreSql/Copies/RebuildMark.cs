@@ -40,29 +40,31 @@ internal sealed record RebuildMark(RebuildStage Stage, string Aside, string WalL
     /// </summary>
     public static RebuildMark? Read(ServerPaths paths)
     {
-        if (!File.Exists(FileOf(paths))) return null;
-        var lines = ServerFiles.Read(FileOf(paths)).Split('\n');
+        if (!File.Exists(GetMarkPath(paths))) return null;
+        var lines = ServerFiles.Read(GetMarkPath(paths)).Split('\n');
         if (lines is not [var stageName, var creationTime, var aside, var link, .. var tablespaces]
             || !Enum.TryParse<RebuildStage>(stageName, out var stage))
-            throw new IOException($"{FileOf(paths)} is damaged: move it and {paths.Data} away");
+            throw new IOException($"{GetMarkPath(paths)} is damaged: move it and {paths.Data} away");
 
         // In these stages the directory holds the data that the mark was written for. If its creation time differs, an
-        // operator has replaced it. In the other stages the rebuild itself creates new data, so the time proves nothing.
+        // operator has replaced it. In the other stages the rebuild itself creates new data, so the time proves
+        // nothing.
         var isStageWithData = stage is RebuildStage.Clearing or RebuildStage.Repairing;
-        var isReplaced = isStageWithData && paths.HasData && creationTime != CreationTimeOf(paths);
+        var isReplaced = isStageWithData && paths.HasData && creationTime != GetDataCreationTime(paths);
         return isReplaced ? null : new RebuildMark(stage, aside, link, tablespaces);
     }
 
-    public static void Remove(ServerPaths paths) => DurableFile.Delete(FileOf(paths));
+    public static void Remove(ServerPaths paths) => DurableFile.Delete(GetMarkPath(paths));
 
     public void Write(ServerPaths paths) => ServerFiles.WriteIfChanged(
-        FileOf(paths), string.Join('\n', [$"{Stage}", CreationTimeOf(paths), Aside, WalLink, .. Tablespaces]));
+        GetMarkPath(paths),
+        string.Join('\n', [$"{Stage}", GetDataCreationTime(paths), Aside, WalLink, .. Tablespaces]));
 
-    private static string FileOf(ServerPaths paths) => paths.InHome("unfinished");
+    private static string GetMarkPath(ServerPaths paths) => paths.InAgentFolder("unfinished");
 
     /// <summary>
     /// The creation time of the <c>global</c> folder, which identifies the data: a rename preserves it, and a restore
     /// does not.
     /// </summary>
-    private static string CreationTimeOf(ServerPaths paths) => $"{Libc.BirthOf(paths.InData("global"))}";
+    private static string GetDataCreationTime(ServerPaths paths) => $"{Libc.GetBirthTime(paths.InData("global"))}";
 }

@@ -55,18 +55,18 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
 
     /// <summary>Fetches a segment that the primary has removed from its WAL, and has not archived yet.</summary>
     /// <returns>False if the source's archive queue has no file of that name.</returns>
-    public bool TryFetchUnarchived(string name, ulong bytes, string file) =>
-        TryFetch([.. QueueFolders.Select(folder => $"{folder}/{name}")], bytes, file);
+    public bool TryFetchUnarchived(string name, ulong expectedLength, string localFile) =>
+        TryFetch([.. QueueFolders.Select(folder => $"{folder}/{name}")], expectedLength, localFile);
 
     /// <summary>Fetches a segment from the source's archive queue or WAL. The segment may be incomplete.</summary>
-    public bool TryFetchSegment(string name, ulong bytes, string file)
+    public bool TryFetchSegment(string name, ulong expectedLength, string localFile)
     {
         string[] suffixes = ["", ".partial"];
         var candidates =
             from suffix in suffixes
             from folder in QueueFolders.Append("pg_wal")
             select $"{folder}/{name}{suffix}";
-        return TryFetch([.. candidates], bytes, file);
+        return TryFetch([.. candidates], expectedLength, localFile);
     }
 
     /// <summary>Lists the segments and history files that wait to be archived on the source.</summary>
@@ -89,14 +89,14 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
     public void CheckVersion()
     {
         var version = Query("select current_setting('server_version_num')::int / 10000")[^1];
-        if (version != $"{ServerPaths.ReadVersionFile(paths.Home)}")
+        if (version != $"{ServerPaths.ReadVersionFile(paths.AgentFolder)}")
             throw new IOException($"the primary runs PostgreSQL {version}: install that here, and set 'version'");
     }
 
     public void Checkpoint() => Query("checkpoint", LongTimeout);
 
     /// <summary>Makes the source write a WAL record, by committing a transaction that has an id.</summary>
-    public void WriteRecord() => Query("select pg_current_xact_id()");
+    public void WriteWalRecord() => Query("select pg_current_xact_id()");
 
     /// <summary>Makes the source switch to a new WAL segment.</summary>
     public void CompleteSegment() => Query("select pg_switch_wal()");
@@ -144,7 +144,7 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
             from files, pg_ls_dir(case when files.isdir then path end, true, false) name,
                 concat(path, '/', name) child, pg_stat_file(child, true) stat
             where (name !~ '^pgsql_tmp' or ({isForRewind} and path = '.')) and ({isForRewind} or child ~
-                '^[.]/(base|global|pg_tblspc)(/(PG_{ServerPaths.ReadVersionFile(paths.Home)}_)?[0-9][^/]*)*$'))
+                '^[.]/(base|global|pg_tblspc)(/(PG_{ServerPaths.ReadVersionFile(paths.AgentFolder)}_)?[0-9][^/]*)*$'))
         select coalesce(substring(path from '^[.]/pg_tblspc/([0-9]+)/'), substring(path from '^[.]/(pg_wal)/'), 'data'),
             sum(size) + coalesce(sum(length(
                 case when size > 0 and path !~ '/[0-9]+/[0-9]' then pg_read_binary_file(path, 0, 0, true) end)), 0)
@@ -160,11 +160,11 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
     /// <summary>Downloads a file in chunks. Returns false if it does not exist or is shorter than expected.</summary>
     /// <remarks>Each chunk travels as one line of hexadecimal text, which is empty if there is no more data.</remarks>
     /// <param name="remotePaths">Paths on the source. The first of them that exists is fetched.</param>
-    private bool TryFetch(string[] remotePaths, ulong bytes, string file)
+    private bool TryFetch(string[] remotePaths, ulong expectedLength, string localFile)
     {
         const int chunkBytes = 4 << 20;
-        using var copy = File.Create(file);
-        while ((ulong)copy.Length < bytes)
+        using var copy = File.Create(localFile);
+        while ((ulong)copy.Length < expectedLength)
         {
             var reads = remotePaths.Select(each => $"pg_read_binary_file('{each}', {copy.Length}, {chunkBytes}, true)");
             var lines = Query($"select encode(coalesce({string.Join(", ", reads)}), 'hex')");

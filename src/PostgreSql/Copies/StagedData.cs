@@ -31,7 +31,7 @@ internal sealed class StagedData(
 
     /// <summary>The arguments that make <c>pg_basebackup</c> write the tablespaces to the staging area.</summary>
     public IEnumerable<string> MappingArguments => tablespaces.Select(each =>
-        $"--tablespace-mapping={each.Value.Replace("=", @"\=")}={Tablespace(each.Key).Replace("=", @"\=")}");
+        $"--tablespace-mapping={each.Value.Replace("=", @"\=")}={GetTablespaceFolder(each.Key).Replace("=", @"\=")}");
 
     public IReadOnlyDictionary<string, string> Tablespaces => tablespaces;
 
@@ -52,7 +52,7 @@ internal sealed class StagedData(
     /// Returns the staging folder of a tablespace. It includes the OID, because a tablespace that was dropped and
     /// recreated has one folder and two OIDs.
     /// </summary>
-    public string Tablespace(string oid) => Path.Combine(StagingFolderIn(tablespaces[oid]), oid);
+    public string GetTablespaceFolder(string oid) => Path.Combine(StagingFolderIn(tablespaces[oid]), oid);
 
     /// <summary>
     /// Returns the real tablespace folders to which the operator's backup command has written directly. Content that
@@ -61,23 +61,24 @@ internal sealed class StagedData(
     public IEnumerable<string> FindWrittenTablespaces()
     {
         // The creation time of the staging folder, or zero if it is unknown.
-        var stagedAt = Libc.BirthOf(Data);
+        var stagedAt = Libc.GetBirthTime(Data);
         // Each line of this file has an OID and a folder.
-        var mapped = ServerFiles.Read(Path.Combine(Data, "tablespace_map")).Split('\n')
+        var mappedFolders = ServerFiles.Read(Path.Combine(Data, "tablespace_map")).Split('\n')
             .Select(line => line.Split(' ', 2)[^1]);
-        return mapped.Concat(OwnedFiles.TablespacesOf(Data).Values).Where(IsWrittenByBackup);
+        return mappedFolders.Concat(OwnedFiles.TablespacesOf(Data).Values).Where(IsWrittenByBackup);
 
         bool IsWrittenByBackup(string folder)
         {
             if (!folder.StartsWith('/') || !Directory.Exists(folder) || stagedAt == 0) return false;
             // PostgreSQL keeps a tablespace's files in a subfolder named PG_<major version>_<catalog version>.
-            var versionFolders = Directory.GetDirectories(folder, $"PG_{ServerPaths.ReadVersionFile(paths.Home)}_*");
-            return versionFolders is [var versionFolder] && Libc.BirthOf(versionFolder) >= stagedAt;
+            var versionFolders =
+                Directory.GetDirectories(folder, $"PG_{ServerPaths.ReadVersionFile(paths.AgentFolder)}_*");
+            return versionFolders is [var versionFolder] && Libc.GetBirthTime(versionFolder) >= stagedAt;
         }
     }
 
     /// <summary>Checks that each folder is writable and can be moved. Changes no data.</summary>
-    public void Check()
+    public void CheckFolders()
     {
         var parts = tablespaces.Values
             .Select(each => OwnedFiles.Tablespace(each, paths))
@@ -112,10 +113,11 @@ internal sealed class StagedData(
         {
             // Give every tablespace a staging folder and a link to it, even one that this copy lacks. Otherwise
             // pg_rewind would write such a tablespace straight into its real folder.
-            DurableFile.CreateDirectory(Tablespace(oid));
-            if (Path.Exists(LinkOf(oid))) OwnedFiles.Tablespace(folder, paths).MoveTo(Tablespace(oid));
-            File.Delete(LinkOf(oid));
-            File.CreateSymbolicLink(LinkOf(oid), Tablespace(oid));
+            DurableFile.CreateDirectory(GetTablespaceFolder(oid));
+            if (Path.Exists(GetTablespaceLink(oid)))
+                OwnedFiles.Tablespace(folder, paths).MoveTo(GetTablespaceFolder(oid));
+            File.Delete(GetTablespaceLink(oid));
+            File.CreateSymbolicLink(GetTablespaceLink(oid), GetTablespaceFolder(oid));
         }
     }
 
@@ -143,10 +145,10 @@ internal sealed class StagedData(
     {
         foreach (var (oid, folder) in tablespaces)
         {
-            File.Delete(LinkOf(oid));
-            if (ServerFiles.ListEntries(Tablespace(oid)) is []) continue;
-            OwnedFiles.Tablespace(Tablespace(oid), paths).MoveTo(folder);
-            File.CreateSymbolicLink(LinkOf(oid), folder);
+            File.Delete(GetTablespaceLink(oid));
+            if (ServerFiles.ListEntries(GetTablespaceFolder(oid)) is []) continue;
+            OwnedFiles.Tablespace(GetTablespaceFolder(oid), paths).MoveTo(folder);
+            File.CreateSymbolicLink(GetTablespaceLink(oid), folder);
         }
 
         Disks.Sync(Path.Combine(Data, "pg_tblspc"));
@@ -160,5 +162,5 @@ internal sealed class StagedData(
 
     private string StagingFolderIn(string folder) => Disks.AgentPathIn(folder, purpose);
 
-    private string LinkOf(string oid) => Path.Combine(Data, "pg_tblspc", oid);
+    private string GetTablespaceLink(string oid) => Path.Combine(Data, "pg_tblspc", oid);
 }

@@ -35,7 +35,9 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     /// <summary>Runs while an attached standby neither streams nor replays.</summary>
     private readonly Stopwatch _idleTimer = new();
 
-    /// <summary>The time since <see cref="IsReceiving"/> last inspected the processes and the WAL.</summary>
+    /// <summary>
+    /// The time since <see cref="CheckReceiverIsStreaming"/> last inspected the processes and the WAL.
+    /// </summary>
     private readonly Stopwatch _sinceReceiverCheck = Stopwatch.StartNew();
 
     /// <summary>The final end of the WAL; null while more WAL may arrive.</summary>
@@ -44,7 +46,9 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     /// <summary>How far the WAL is known to reach. This is the position that the copy reports.</summary>
     private WalPosition _position = endAtStart?.Position ?? default;
 
-    /// <summary>The WAL receiver that <see cref="IsReceiving"/> last found; null if it found none.</summary>
+    /// <summary>
+    /// The WAL receiver that <see cref="CheckReceiverIsStreaming"/> last found; null if it found none.
+    /// </summary>
     private ServerProcess? _receiver;
 
     /// <summary>The I/O counters of the startup process at the last check; null if they are unknown.</summary>
@@ -55,7 +59,9 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
 
     private bool _isPausedByOperator, _wasAttached;
 
-    /// <summary>The last result of <see cref="IsReceiving"/>, which it repeats until the next check is due.</summary>
+    /// <summary>
+    /// The last result of <see cref="CheckReceiverIsStreaming"/>, which it repeats until the next check is due.
+    /// </summary>
     private bool _isReceiving;
 
     public CopyDetails Details { get; private set; } = new();
@@ -76,7 +82,7 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
         var hasReplayedPastEnd = replay?.ReplayedLsn > _finalEnd?.Position.Lsn;
         if (mayWalGrow || hasReplayedPastEnd) _finalEnd = null;
         var hasReplayAdvanced = replay is not null && UpdateProgress(replay.ReplayedLsn);
-        var isStreaming = isAttached && (replay?.IsStreaming ?? IsReceiving());
+        var isStreaming = isAttached && (replay?.IsStreaming ?? CheckReceiverIsStreaming());
         if (!mayWalGrow) _finalEnd ??= TryFinalizeWalEnd();
         _position = _finalEnd?.Position ?? _position;
 
@@ -121,9 +127,9 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     }
 
     /// <summary>Makes the stopwatch measure how long a condition has held without interruption.</summary>
-    private static void TrackDuration(Stopwatch watch, bool isOn)
+    private static void TrackDuration(Stopwatch watch, bool doesConditionHold)
     {
-        if (isOn) watch.Start();
+        if (doesConditionHold) watch.Start();
         else watch.Reset();
     }
 
@@ -150,7 +156,7 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
         else if (hasBacklog && isOutOfWal && _finalEnd is not null)
         {
             // Wake the startup process, which may have gone to sleep without the last WAL of its receiver.
-            startup?.Signal(Postmaster.Reload);
+            startup?.Signal(Postmaster.ReloadSignal);
         }
 
         // A startup process that a signal or a debugger has stopped would hold up a promotion just as a backlog does.
@@ -196,7 +202,7 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     /// Whether the standby is streaming, judged without a session. A WAL receiver that is refused exits at once, so one
     /// that persists between two checks has a stream.
     /// </summary>
-    private bool IsReceiving()
+    private bool CheckReceiverIsStreaming()
     {
         if (_sinceReceiverCheck.Elapsed < WalReadInterval) return _isReceiving;
         var previous = _receiver;
@@ -215,7 +221,7 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     private WalEnd? TryFinalizeWalEnd()
     {
         var processes = server.Processes;
-        foreach (var receiver in processes[ServerProcess.Receiver]) receiver.Signal(Postmaster.Terminate);
+        foreach (var receiver in processes[ServerProcess.Receiver]) receiver.Signal(Postmaster.TerminateSignal);
         _isReceiving = false;
         return processes.Contains(ServerProcess.Receiver) || !processes.Contains(ServerProcess.Startup)
             ? null

@@ -22,12 +22,12 @@ internal sealed class UpgradeJob(
     /// <summary>
     /// Checks that the upgrade can succeed. Runs on each node under the old version, and changes no data.
     /// </summary>
-    /// <param name="otherVersion">The new version and the location of its programs and data.</param>
-    public void Check(ServerPlace otherVersion, bool isPrimary)
+    /// <param name="newVersion">The new version and the location of its programs and data.</param>
+    public void Check(ServerPlace newVersion, bool isPrimary)
     {
-        var newPaths = FindPaths(otherVersion);
+        var newPaths = FindPaths(newVersion);
         if (newPaths.Data == paths.Data) throw new IOException("the new version needs its own folder: add pgdata=PATH");
-        if (new Postmaster(newPaths).Id is not null)
+        if (new Postmaster(newPaths).RunningProcessId is not null)
             throw new IOException($"a server runs in {newPaths.Data}: stop it, and disable its unit");
         // The owner of a data directory is the resource that has started it last.
         if (newPaths.Owner != _context.Resource && IsInUse(newPaths))
@@ -40,7 +40,7 @@ internal sealed class UpgradeJob(
 
         // If the WAL is outside the data directory, pg_wal is a link. The new version then needs such a folder too.
         // Either the command names one, or the new data directory already links to one.
-        bool HasNewWalFolder() => otherVersion.Wal != "" || new DirectoryInfo(newPaths.Wal).LinkTarget is not null;
+        bool HasNewWalFolder() => newVersion.Wal != "" || new DirectoryInfo(newPaths.Wal).LinkTarget is not null;
         if (new DirectoryInfo(paths.Wal).LinkTarget is { } wal && !HasNewWalFolder())
             throw new IOException(
                 $"the WAL is in {wal}, and the new version needs its own folder there: add waldir=PATH");
@@ -49,7 +49,7 @@ internal sealed class UpgradeJob(
         var allSettings = string.Join('\n', nodeConfig.Settings, server.OperatorSettings.CommonLines);
         if (RunSettingsTrial(newPaths, nodeConfig, allSettings) is { } fault)
             throw new IOException(
-                $"version {otherVersion.Version} refuses a line in 'settings', in this node's files or of "
+                $"version {newVersion.Version} refuses a line in 'settings', in this node's files or of "
                 + $"ALTER SYSTEM: "
                 + fault);
         if (isPrimary) CheckDatabase(newPaths, $"{allSettings}\n{ServerFiles.Read(paths.AutoConfig)}");
@@ -63,26 +63,26 @@ internal sealed class UpgradeJob(
     /// Checks that the upgrade can be undone: the old copies must be able to elect a primary and to start. Runs on each
     /// node under the new version.
     /// </summary>
-    public void CheckUndo(ServerPlace otherVersion, NodeId self)
+    public void CheckUndo(ServerPlace oldVersion, NodeId self)
     {
-        var oldPaths = FindPaths(otherVersion);
+        var oldPaths = FindPaths(oldVersion);
 
         // The election after an undo needs the copies that were complete before the upgrade. A node without such a
         // copy has nothing to check.
         var beforeUpgrade = record.Former;
         var neededCopies = beforeUpgrade?.FindCompleteCopies(procedure.Nodes);
-        var neededHere = neededCopies?.Where(each => each.Node == self).ToList();
-        if (neededHere is not [var needed]) return;
+        var neededCopiesOnThisNode = neededCopies?.Where(each => each.Node == self).ToList();
+        if (neededCopiesOnThisNode is not [var neededCopy]) return;
         if (!oldPaths.HasData)
-            throw new IOException($"the data of version {otherVersion.Version} is gone from {oldPaths.Data}");
+            throw new IOException($"the data of version {oldVersion.Version} is gone from {oldPaths.Data}");
         var copy = new DataFolder(oldPaths).Observe();
-        if (copy.Data != CopyData.Whole || copy.Id != needed.Id)
+        if (copy.Data != CopyData.Whole || copy.Id != neededCopy.Id)
             throw new IOException($"{oldPaths.Data} no longer has the copy from before the upgrade"
                 + (copy.Fault == "" ? "" : $": {copy.Fault}"));
         var clusterFileSettings = new OperatorSettings(oldPaths, () => _context.Options).CommonLines;
         var nodeConfig = new NodeConfiguration(oldPaths, clusterFileSettings);
         if (RunSettingsTrial(oldPaths, nodeConfig, $"{nodeConfig.Settings}\n{clusterFileSettings}") is { } fault)
-            throw new IOException($"version {otherVersion.Version} would not start: {fault}");
+            throw new IOException($"version {oldVersion.Version} would not start: {fault}");
     }
 
     /// <summary>
@@ -96,7 +96,7 @@ internal sealed class UpgradeJob(
         ServerPaths oldPaths;
         try
         {
-            oldPaths = ServerPaths.Find(server.Context.WithPlace(oldVersion));
+            oldPaths = ServerPaths.Find(server.Context.WithServerLocation(oldVersion));
         }
         catch (AgentException)
         {
@@ -134,8 +134,8 @@ internal sealed class UpgradeJob(
         var tablespaces = OwnedFiles.TablespacesOf(oldPaths.Data).Values;
         var replacementMark = ReplacementMark.Begin(paths, jobSteps, procedure.Id);
         jobSteps.WriteMark(RebuildStage.Copying, tablespaces);
-        staged.Check();
-        var upgrade = new PgUpgrade(keeper: paths, old: oldPaths, next: paths, _context.Options.User);
+        staged.CheckFolders();
+        var upgrade = new PgUpgrade(keeper: paths, oldVersion: oldPaths, newVersion: paths, _context.Options.User);
         upgrade.Prepare(
             jobSteps.Programs, staged.Data, staged.Wal,
             $"{new CarriedFiles(paths).Settings}\n{server.OperatorSettings.CommonLines}");
@@ -199,9 +199,9 @@ internal sealed class UpgradeJob(
     /// <summary>Resolves the paths of the version at that place, and checks that its programs are installed.</summary>
     private ServerPaths FindPaths(ServerPlace otherVersion)
     {
-        var context = _context.WithPlace(otherVersion);
+        var context = _context.WithServerLocation(otherVersion);
         context.Options.Validate();
-        if (context.Options.Programs is { } programs)
+        if (context.Options.ProgramsDirectory is { } programs)
         {
             var withNamedPrograms = paths with { Programs = programs };
             withNamedPrograms.CheckPrograms(otherVersion.Version);
@@ -228,13 +228,13 @@ internal sealed class UpgradeJob(
     {
         // The port of the temporary server. The running primary has the configured one.
         const string freePort = "50433";
-        var data = paths.InHome("upgrade-check");
+        var data = paths.InAgentFolder("upgrade-check");
         var programs = new ServerPrograms(newPaths, jobSteps.Cancellation);
-        var upgrade = new PgUpgrade(keeper: paths, old: paths, next: newPaths, _context.Options.User);
+        var upgrade = new PgUpgrade(keeper: paths, oldVersion: paths, newVersion: newPaths, _context.Options.User);
         if (Directory.Exists(data)) ServerFiles.Remove(data);
         try
         {
-            upgrade.Prepare(programs, data, wal: null, settings);
+            upgrade.Prepare(programs, data, walDirectory: null, settings);
             upgrade.Run(programs, data, "--check", "-p", _context.Options.Port, "-P", freePort);
             CheckStoredSettings(programs, data);
         }

@@ -51,16 +51,18 @@ internal sealed record UpstreamServer(string Connection, ulong System)
         // The row of IDENTIFY_SYSTEM has the system identifier, the timeline, the flushed LSN and the database.
         if (rows.Find(row => row[0] == $"{System}") is not [_, var timeline, var lsn, _])
             throw new IOException("the server at that address has another database");
-        var last = new WalPosition(ServerOptions.ParseNumber(timeline) ?? 0, WalText.ParseLsn(lsn));
+        var serverWalEnd = new WalPosition(ServerOptions.ParseNumber(timeline) ?? 0, WalText.ParseLsn(lsn));
 
         // Timeline 1 has no history file.
-        var historyHex = rows.Find(row => row[0] == WalFolder.HistoryName(last.Timeline))?[1];
-        if (historyHex is null && last.Timeline != 1) throw new IOException($"its timeline {timeline} has no history");
-        var history = WalText.ParseHistory(Encoding.UTF8.GetString(Convert.FromHexString(historyHex ?? "")), last);
+        var historyHex = rows.Find(row => row[0] == WalFolder.HistoryName(serverWalEnd.Timeline))?[1];
+        if (historyHex is null && serverWalEnd.Timeline != 1)
+            throw new IOException($"its timeline {timeline} has no history");
+        var history =
+            WalText.ParseHistory(Encoding.UTF8.GetString(Convert.FromHexString(historyHex ?? "")), serverWalEnd);
 
         // The standby needs nothing if it is not behind. Otherwise the server must still have the next segment.
-        var needed = SegmentSentFrom(history, end, segmentSize);
-        var hasNeededWal = last.Lsn <= end || rows.Exists(row => row[0] == needed);
+        var neededSegment = GetSegmentNameToSend(history, end, segmentSize);
+        var hasNeededWal = serverWalEnd.Lsn <= end || rows.Exists(row => row[0] == neededSegment);
         return new UpstreamWal(history, hasNeededWal);
     }
 
@@ -70,7 +72,7 @@ internal sealed record UpstreamServer(string Connection, ulong System)
     /// reads the next timeline's file instead. If a second promotion followed within the segment, the server has
     /// renamed that file, so the name is not found there.
     /// </summary>
-    public static string SegmentSentFrom(TimelineHistory history, ulong position, ulong segmentSize)
+    public static string GetSegmentNameToSend(TimelineHistory history, ulong position, ulong segmentSize)
     {
         var timeline = history.Ends.SkipWhile(each => each.Lsn < position).ToList() switch
         {
@@ -78,6 +80,6 @@ internal sealed record UpstreamServer(string Connection, ulong System)
             [var current, ..] => current.Timeline,
             _ => 0,
         };
-        return ArchivedRange.NameOf(new(timeline, position), segmentSize);
+        return ArchivedRange.GetSegmentName(new(timeline, position), segmentSize);
     }
 }

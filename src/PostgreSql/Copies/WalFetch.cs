@@ -25,7 +25,7 @@ internal sealed class WalFetch(
     /// </param>
     /// <returns>The LSN at which the next run should continue; null if the primary has the rest.</returns>
     /// <exception cref="IOException">The archive lacks the first segment.</exception>
-    public ulong? Run(ulong from, bool forcesFirstSegment = false)
+    public ulong? Run(ulong startLsn, bool forcesFirstSegment = false)
     {
         var control = ControlFile.Read(paths);
         var history = primary.History;
@@ -33,11 +33,11 @@ internal sealed class WalFetch(
         var segmentSize = control.SegmentSize;
         // The timeline whose history was last compared with the archive's; zero before the first comparison.
         var checkedTimeline = 0;
-        var firstLsn = from - from % segmentSize;
+        var firstLsn = startLsn - startLsn % segmentSize;
 
         // history.Ends lists each timeline with the LSN at which it ends, oldest first. The loop installs the history
         // files in order, beginning with the file of the timeline on which the fetch starts.
-        var firstTimeline = history.Ends.FirstOrDefault(end => end.Lsn >= from).Timeline;
+        var firstTimeline = history.Ends.FirstOrDefault(end => end.Lsn >= startLsn).Timeline;
         var lastTimelineWithHistoryFile = firstTimeline - 1;
         for (var lsn = firstLsn; ; lsn += segmentSize)
         {
@@ -45,7 +45,7 @@ internal sealed class WalFetch(
             // segment's end. If no timeline does, the result is zero, and the primary is still writing the segment.
             var segmentTimeline = history.Ends.FirstOrDefault(end => end.Lsn >= lsn + segmentSize).Timeline;
             var isBeingWritten = segmentTimeline == 0;
-            var name = ArchivedRange.NameOf(new(segmentTimeline, lsn), segmentSize);
+            var name = ArchivedRange.GetSegmentName(new(segmentTimeline, lsn), segmentSize);
             var mustFetch = forcesFirstSegment && lsn == firstLsn;
             var isOnPrimary = isBeingWritten || namesOnPrimary.Contains(name);
             if (isOnPrimary && !mustFetch) return null;

@@ -13,8 +13,10 @@ internal sealed class LocalWal(ServerPaths paths, params string[] extraFolders)
         get
         {
             var queue = new ArchiveQueue(paths);
-            string[] roots = [paths.InHome(PreviousData.SetAside), Disks.AgentPathIn(paths.Wal, PreviousData.SetAside)];
-            var setAsideEntries = roots.SelectMany(ServerFiles.ListEntries).OrderDescending(StringComparer.Ordinal);
+            string[] setAsideRoots = [paths.InAgentFolder(PreviousDataMover.SetAsideFolderName),
+                Disks.AgentPathIn(paths.Wal, PreviousDataMover.SetAsideFolderName)];
+            var setAsideEntries =
+                setAsideRoots.SelectMany(ServerFiles.ListEntries).OrderDescending(StringComparer.Ordinal);
             // WAL files may lie directly in a set-aside folder, or in one of these two subfolders.
             var setAsideFolders =
                 setAsideEntries.SelectMany(entry => new[] { entry, $"{entry}/data/pg_wal", $"{entry}/wal" });
@@ -42,31 +44,32 @@ internal sealed class LocalWal(ServerPaths paths, params string[] extraFolders)
     /// Returns the local file that has the most WAL of the named segment, or null if there is none. Only files of the
     /// database that <paramref name="control"/> describes count.
     /// </summary>
-    public string? FindSegment(string name, ControlFile control)
+    public string? FindSegment(string segmentName, ControlFile control)
     {
         var files =
-            Folders.SelectMany(folder => new[] { Path.Combine(folder, name), Path.Combine(folder, $"{name}.partial") });
+            Folders.SelectMany(
+                folder => new[] { Path.Combine(folder, segmentName), Path.Combine(folder, $"{segmentName}.partial") });
         var withWal = files
-            .Select(file => (File: file, Bytes: CountWrittenBytes(file, name, control)))
+            .Select(file => (File: file, Bytes: CountWrittenBytes(file, segmentName, control)))
             .Where(each => each.Bytes > 0);
         return withWal.OrderByDescending(each => each.Bytes).FirstOrDefault().File;
     }
 
     /// <summary>Returns how many bytes of that segment's WAL this node has.</summary>
-    public long CountBytesOf(string name, ControlFile control) =>
-        FindSegment(name, control) is { } file ? CountWrittenBytes(file, name, control) : 0;
+    public long CountBytesOf(string segmentName, ControlFile control) =>
+        FindSegment(segmentName, control) is { } file ? CountWrittenBytes(file, segmentName, control) : 0;
 
     /// <summary>
     /// Returns how many bytes of WAL the segment file holds. Each page records its own position, so stale pages of a
     /// recycled file are not counted.
     /// </summary>
-    public static long CountWrittenBytes(string file, string name, ControlFile control)
+    public static long CountWrittenBytes(string file, string segmentName, ControlFile control)
     {
         // A page's header holds the page's position in the WAL (xlp_pageaddr) at this offset.
         const int pageAddressOffset = 8;
         try
         {
-            if (!File.Exists(file) || !WalSupply.IsSegmentOf(control, file, name)) return 0;
+            if (!File.Exists(file) || !WalSupply.IsSegmentOf(control, file, segmentName)) return 0;
             using var segment = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
             var page = new byte[control.PageSize];
             var written = 0L;

@@ -14,7 +14,7 @@ internal sealed class RemoteWal(
     private const int TimelineDigits = 8;
     private const int SegmentNameLength = 24;
 
-    private readonly string _folder = WalSupply.FolderOf(paths);
+    private readonly string _folder = WalSupply.GetRestoreFolder(paths);
     private readonly HashSet<string> _requestedSegments = [];
 
     /// <summary>The servers that answer, and have the same database.</summary>
@@ -39,7 +39,7 @@ internal sealed class RemoteWal(
         var bestBytes = bytesBefore;
         foreach (var source in Sources)
         {
-            WalSupply.CheckRoom(_folder, control);
+            WalSupply.EnsureDiskSpace(_folder, control);
             if (!TryRequest(() => source.TryFetchSegment(name, control.SegmentSize, download))) continue;
             var bytes = LocalWal.CountWrittenBytes(download, name, control);
             if (bytes <= bestBytes) continue;

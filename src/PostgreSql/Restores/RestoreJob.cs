@@ -65,7 +65,7 @@ internal sealed class RestoreJob(
         server.Stop(ManagedServer.Timeout);
         // A ReplacementMark on disk shows that an earlier attempt was interrupted after it set the data aside. Put that
         // data back and begin again.
-        ReplacementMark.Read(paths)?.PutBack(paths);
+        ReplacementMark.Read(paths)?.RollBack(paths);
         var archiveQueue = new ArchiveQueue(paths);
         archiveQueue.EnqueueReady();
 
@@ -77,21 +77,22 @@ internal sealed class RestoreJob(
         var prepared = preparation.Prepared is { } earlier ? source.CatchUp(earlier) : source.Prepare();
         preparation.Prepared = null;
         // BestStop is the position at which the replay is to end, with the last commit before that position.
-        var (end, lastCommit) = prepared.Search.BestStop ?? throw new IOException("the WAL has no consistent end");
+        var (replayEnd, lastCommit) =
+            prepared.Search.BestStop ?? throw new IOException("the WAL has no consistent end");
         // The server replays all WAL that it is given, so the WAL itself is cut off at the chosen end.
         var restoreCommand = prepared.Supply.CutOffAt(
-            end, source.CreateArchiveReader(prepared.Staged),
+            replayEnd, source.CreateArchiveReader(prepared.Staged),
             new ArchiveTool(paths, source.ArchiveOptions).RestoreCommand);
 
         replacementMark ??= SetPresentDataAside();
         Install(prepared.Staged);
-        var timeline = Recover(prepared.History, end, restoreCommand, prepared.Search.Demands);
+        var timeline = Recover(prepared.History, replayEnd, restoreCommand, prepared.Search.Demands);
 
         // Queue for archiving the replayed WAL that the archive lacks. If the backup is of another database (it has
         // another system identifier), first drop the queued files, because they belong to the replaced database.
         var isOtherDatabase = prepared.Control.System != facts.Record.System;
         if (isOtherDatabase) archiveQueue.Abandon();
-        foreach (var segment in prepared.Supply.UnarchivedBefore(end)) archiveQueue.Add(segment);
+        foreach (var segment in prepared.Supply.ListUnarchivedBefore(replayEnd)) archiveQueue.Add(segment);
         // The agent's queue now has what the archive lacks, so the server's own archiver must not send it again.
         archiveQueue.MarkDone(archiveQueue.ReadyNames);
 
@@ -103,7 +104,7 @@ internal sealed class RestoreJob(
 
         SwitchWalSegment();
         var endOfWal = StopsAtEndOfWal(prepared.Search) ? prepared.Search.End : (WalPosition?)null;
-        replacementMark.Complete(paths, new RestoreResult(end, prepared.History.Timeline, lastCommit, endOfWal));
+        replacementMark.Complete(paths, new RestoreResult(replayEnd, prepared.History.Timeline, lastCommit, endOfWal));
     }
 
     /// <summary>
@@ -136,15 +137,15 @@ internal sealed class RestoreJob(
 
     /// <summary>Replays the WAL up to the end, stops the server, and verifies the new timeline's fork.</summary>
     /// <returns>The timeline that the server has begun.</returns>
-    private int Recover(RestoreHistory history, WalPosition end, string restoreCommand, ReplayDemands demands)
+    private int Recover(RestoreHistory history, WalPosition replayEnd, string restoreCommand, ReplayDemands demands)
     {
         var postmaster = new Postmaster(paths);
         // The new timeline must get a number above all that the cluster's record or the archive already has.
-        var highestUsed = Math.Max(facts.Record.Timeline, history.NewestArchived);
+        var highestUsedTimeline = Math.Max(facts.Record.Timeline, history.NewestArchived);
         // The server needs room for the prepared transactions of the WAL, and for those that the backup already has.
         var preparedTransactions = demands.MaxPrepared + ServerFiles.ListEntries(paths.InData("pg_twophase")).Length;
-        server.StartRecovery(end.Timeline, restoreCommand, preparedTransactions, () =>
-            history.WriteFiles(paths.Wal, end.Timeline, highestUsed));
+        server.StartRecovery(replayEnd.Timeline, restoreCommand, preparedTransactions, () =>
+            history.WriteFiles(paths.Wal, replayEnd.Timeline, highestUsedTimeline));
         if (!jobSteps.TryReplayUntil(() => server.HasEnded || postmaster.IsReady, onOutOfWal: () => { }))
             throw new IOException($"the replay stands still; see {paths.Log}");
         if (server.HasEnded)
@@ -152,22 +153,23 @@ internal sealed class RestoreJob(
         server.Stop(DataJobSteps.SilenceTimeout);
 
         var checkpoint = ControlFile.Read(paths).Checkpoint;
-        if (checkpoint.Timeline <= highestUsed)
+        if (checkpoint.Timeline <= highestUsedTimeline)
             throw new IOException($"the server has begun a timeline that was used before; see {paths.Log}");
         // The last but one entry of the history is the position at which the new timeline forks from its parent.
         var fork = new WalFolder(paths.Wal).ReadHistoryUpTo(checkpoint).Ends.SkipLast(1).LastOrDefault();
-        if (fork != end)
+        if (fork != replayEnd)
             throw new IOException(
                 $"the recovery has ended at {DatabaseCopyFormatter.FormatLsn(fork.Lsn)} on timeline {fork.Timeline}, "
                 + $"and its target is "
-                + $"{DatabaseCopyFormatter.FormatLsn(end.Lsn)} on timeline {end.Timeline}; see {paths.Log}");
+                + $"{DatabaseCopyFormatter.FormatLsn(replayEnd.Lsn)} on timeline {replayEnd.Timeline}; see "
+                + $"{paths.Log}");
         return checkpoint.Timeline;
     }
 
     /// <summary>
     /// Switches to a new WAL segment. The restore has just forked a timeline, and the promotion that follows will fork
     /// another. If both forks were in one segment, the server would rename a file that standbys need (see
-    /// <see cref="UpstreamServer.SegmentSentFrom"/>). The server is stopped, so the statement is piped into
+    /// <see cref="UpstreamServer.GetSegmentNameToSend"/>). The server is stopped, so the statement is piped into
     /// <c>postgres --single</c>.
     /// </summary>
     private void SwitchWalSegment() => jobSteps.Programs.Run(

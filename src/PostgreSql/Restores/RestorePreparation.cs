@@ -34,7 +34,7 @@ internal sealed class RestorePreparation(ServerPaths paths, Task cleanUp)
     {
         if (!File.Exists(ListFileOf(paths))) return;
         DiscardBackup(paths);
-        if (Directory.Exists(WalSupply.FolderOf(paths))) ServerFiles.Remove(WalSupply.FolderOf(paths));
+        if (Directory.Exists(WalSupply.GetRestoreFolder(paths))) ServerFiles.Remove(WalSupply.GetRestoreFolder(paths));
         Disks.RemoveIfEmpty(Path.Combine(paths.Wal, Disks.AgentFolderName));
         DurableFile.Delete(ListFileOf(paths));
     }
@@ -59,7 +59,7 @@ internal sealed class RestorePreparation(ServerPaths paths, Task cleanUp)
             ListFileOf(paths), staged.FindWrittenTablespaces().Select(folder => WrittenPrefix + folder));
 
     /// <summary>The file that lists the folders to clean up. It exists while a restore may have left files.</summary>
-    private static string ListFileOf(ServerPaths paths) => paths.InHome("restore");
+    private static string ListFileOf(ServerPaths paths) => paths.InAgentFolder("restore");
 
     private static void DiscardBackup(ServerPaths paths)
     {

@@ -63,7 +63,7 @@ internal sealed class RestoreSource(
             : context.Options;
 
     public ArchiveReader CreateArchiveReader(StagedData staged) =>
-        new(paths, ArchiveOptions, staged.Data, WalSupply.FolderOf(paths), jobSteps.Cancellation);
+        new(paths, ArchiveOptions, staged.Data, WalSupply.GetRestoreFolder(paths), jobSteps.Cancellation);
 
     /// <summary>Throws if the disks have no room for the backup next to the present data.</summary>
     /// <param name="backupBytes">The size of the backup; zero to assume that of the present data.</param>
@@ -284,14 +284,14 @@ internal sealed class RestoreSource(
         {
             if (isPresentDatabase && LocalWal.ReadHistoryIn(paths.Wal, timeline) is { } current) return current;
             if (_goal.UndoesRestore && facts.Record.Restored is { Aside: not "" and var asideFolder }
-                && LocalWal.ReadHistoryIn(jobSteps.Previous.WalIn(asideFolder), timeline) is { } setAside)
+                && LocalWal.ReadHistoryIn(jobSteps.PreviousData.GetMovedWalPath(asideFolder), timeline) is { } setAside)
                 return setAside;
             // Fetch returns null on success, and otherwise the archive's refusal.
             var isInArchive = archive.Fetch(WalFolder.HistoryName(timeline)) is null;
             if (isInArchive) return File.ReadAllText(archive.FetchedFile);
             if (LocalWal.ReadHistoryIn(staged.Wal, timeline) is { } inBackup) return inBackup;
             if (!isPresentDatabase) return null;
-            return new LocalWal(paths, WalSupply.FolderOf(paths)).FindHistory(timeline)
+            return new LocalWal(paths, WalSupply.GetRestoreFolder(paths)).FindHistory(timeline)
                 ?? CreateRemoteWal(control).FetchHistory(timeline);
         }
     }
@@ -300,9 +300,9 @@ internal sealed class RestoreSource(
     private PreparedRestore CreateSearch(
         StagedData staged, ControlFile control, RestoreHistory history, ReplayOrigin origin, ulong searchEndLsn)
     {
-        var localWal = new LocalWal(paths, staged.Wal, WalSupply.FolderOf(paths));
+        var localWal = new LocalWal(paths, staged.Wal, WalSupply.GetRestoreFolder(paths));
         var supply = new WalSupply(paths, control, history.Forks, localWal);
-        var search = new TargetSearch(_goal, origin, searchEndLsn, ServerPaths.ReadVersionFile(paths.Home) ?? 0);
+        var search = new TargetSearch(_goal, origin, searchEndLsn, ServerPaths.ReadVersionFile(paths.AgentFolder) ?? 0);
         return new PreparedRestore(staged, control, history, supply, search);
     }
 
@@ -316,7 +316,7 @@ internal sealed class RestoreSource(
         var archive = CreateArchiveReader(staged);
         var knownEnd = FindKnownEnd(control);
         var neededLsn = _goal.Target is { Kind: RestoreTargetKind.Lsn } target ? target.Number : knownEnd.Lsn;
-        Directory.CreateDirectory(WalSupply.FolderOf(paths));
+        Directory.CreateDirectory(WalSupply.GetRestoreFolder(paths));
 
         // Other nodes may deliver only the segments that end by remoteLimit. The segment that the primary still writes
         // must come from this node's own stream. Otherwise the search would succeed on a node that cannot get the last
@@ -345,7 +345,7 @@ internal sealed class RestoreSource(
         void ReadAvailableWal()
         {
             do supply.Feed(search, archive);
-            while (IsWalMissing() && supply.NamesAtEndOf(search, remoteLimit).Any(remote.TryFetchSegment));
+            while (IsWalMissing() && supply.ListNamesAtSearchEnd(search, remoteLimit).Any(remote.TryFetchSegment));
         }
     }
 
@@ -360,7 +360,7 @@ internal sealed class RestoreSource(
             // The end is certain if the WAL has reached a known position, and has ended in this node's own copy. In any
             // other case the archive might have more, behind a gap or an outage.
             var isEndKnown = knownEnd != default;
-            if (!supply.EndsInPresentData || !isEndKnown)
+            if (!supply.EndsInCurrentCopy || !isEndKnown)
                 supply.CheckArchiveEnds(archive, history.NewestArchived);
         }
         catch (IOException fault)

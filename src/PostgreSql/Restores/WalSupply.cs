@@ -32,7 +32,7 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     /// </summary>
     private static readonly uint[] LookAheadOffsets = [1, 2, 3, 4, 5, 6, 8, 12, 16, 32, 64, 256];
 
-    private readonly string _folder = FolderOf(paths);
+    private readonly string _folder = GetRestoreFolder(paths);
     private readonly ulong _segmentSize = control.SegmentSize;
 
     /// <summary>The names of the segments that came from local files, because the archive lacked them.</summary>
@@ -66,9 +66,9 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     /// <summary>
     /// Whether the last segment came from the WAL folder of this node's current copy, which may still be writing it.
     /// </summary>
-    public bool EndsInPresentData => Path.GetDirectoryName(_lastRequest.LocalFile) == paths.Wal;
+    public bool EndsInCurrentCopy => Path.GetDirectoryName(_lastRequest.LocalFile) == paths.Wal;
 
-    public static string FolderOf(ServerPaths paths) => Disks.AgentPathIn(paths.Wal, "restored-wal");
+    public static string GetRestoreFolder(ServerPaths paths) => Disks.AgentPathIn(paths.Wal, "restored-wal");
 
     /// <summary>
     /// Whether the file is a complete and intact segment that matches its name, and belongs to the database that the
@@ -81,7 +81,7 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     /// <summary>
     /// Throws if disk space is short. The server that is still running must keep room for its own next segments.
     /// </summary>
-    public static void CheckRoom(string folder, ControlFile control)
+    public static void EnsureDiskSpace(string folder, ControlFile control)
     {
         const int reservedSegments = 4;
         if (Disks.FindShortage((folder, reservedSegments * (long)control.SegmentSize)) is { } shortage)
@@ -93,7 +93,7 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     /// has ended, and the one that was requested last. Leaves out a segment that extends beyond the LSN
     /// <paramref name="limit"/>.
     /// </summary>
-    public IEnumerable<string> NamesAtEndOf(TargetSearch search, ulong limit)
+    public IEnumerable<string> ListNamesAtSearchEnd(TargetSearch search, ulong limit)
     {
         ulong[] numbers = [search.End.Lsn / _segmentSize, _lastRequest.Number];
         return numbers.Where(number => number < limit / _segmentSize).SelectMany(GetSegmentNames);
@@ -125,9 +125,9 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
 
         // A later segment in the archive would show a gap. Probe at growing distances, and wherever the history forks.
         // Each end of a timeline is a fork, except the last, which is the end of the history.
-        var forks = history.Ends.SkipLast(1).Select(end => end.Lsn / _segmentSize)
+        var forkSegments = history.Ends.SkipLast(1).Select(end => end.Lsn / _segmentSize)
             .Where(number => number > _lastRequest.Number);
-        var laterNumbers = LookAheadOffsets.Select(step => _lastRequest.Number + step).Union(forks);
+        var laterNumbers = LookAheadOffsets.Select(step => _lastRequest.Number + step).Union(forkSegments);
         foreach (var name in laterNumbers.Select(each => GetSegmentNames(each)[0]))
         {
             if (archive.Fetch(name) is not { } refusal)
@@ -161,7 +161,7 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
 
         // The segment may have come from a later timeline, whose first file repeats the end of its parent timeline. So
         // give the file the name that it has on the timeline of the end.
-        var lastName = ArchivedRange.NameOf(end with { Lsn = number * _segmentSize }, _segmentSize);
+        var lastName = ArchivedRange.GetSegmentName(end with { Lsn = number * _segmentSize }, _segmentSize);
         var providedName =
             Array.Find(GetSegmentNames(number), name => File.Exists(PathOf(name)))
                 ?? throw new IOException(GapDescription);
@@ -196,7 +196,7 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     /// Returns the paths of the complete segments before that position which the archive lacks. Names are compared
     /// without their first eight digits, which are the timeline.
     /// </summary>
-    public IEnumerable<string> UnarchivedBefore(WalPosition end) => _unarchived
+    public IEnumerable<string> ListUnarchivedBefore(WalPosition end) => _unarchived
         .Where(name => string.CompareOrdinal(name[8..], WalFolder.GetSegmentSuffix(end.Lsn, _segmentSize)) < 0)
         .Select(PathOf).Where(File.Exists);
 
@@ -204,7 +204,7 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     private IEnumerable<string> ListNamesOnNextTimelines(int newestTimeline) =>
         from timeline in Enumerable.Range(newestTimeline + 1, TimelinesAhead)
         from number in (ulong[])[_lastRequest.Number - 1, _lastRequest.Number, _lastRequest.Number + 1]
-        select ArchivedRange.NameOf(new WalPosition(timeline, number * _segmentSize), _segmentSize);
+        select ArchivedRange.GetSegmentName(new WalPosition(timeline, number * _segmentSize), _segmentSize);
 
     private string PathOf(string name) => Path.Combine(_folder, name);
 
@@ -219,7 +219,7 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
         var fromStart = history.Ends.SkipWhile(end => end.Lsn <= start).ToList();
         var count = fromStart.FindIndex(end => end.Lsn >= start + _segmentSize) + 1;
         var newestFirst = fromStart.Take(count).Reverse();
-        return [.. newestFirst.Select(end => ArchivedRange.NameOf(end with { Lsn = start }, _segmentSize))];
+        return [.. newestFirst.Select(end => ArchivedRange.GetSegmentName(end with { Lsn = start }, _segmentSize))];
     }
 
     /// <summary>Puts the segment with that number into the restore's folder, from the archive or this node.</summary>
@@ -270,7 +270,7 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     {
         _unarchived.Add(name);
         if (file == PathOf(name)) return;
-        CheckRoom(_folder, control);
+        EnsureDiskSpace(_folder, control);
         File.Delete(PathOf(name));
         using var source = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
         using var copy = File.Create(PathOf(name));

@@ -13,15 +13,15 @@ internal static partial class ArchiveCommand
         var name = Path.GetFileName(file);
         // Tools that archive in parallel find their work by the status files in archive_status, a folder beside the WAL
         // file. So mark the file as ready there while the command runs.
-        var status = Path.Combine(Directory.CreateDirectory($"{file}/../archive_status").FullName, $"{name}.ready");
-        File.WriteAllText(status, "");
+        var readyFile = Path.Combine(Directory.CreateDirectory($"{file}/../archive_status").FullName, $"{name}.ready");
+        File.WriteAllText(readyFile, "");
         try
         {
             return TryRun(paths, command, name, file, cancellation);
         }
         finally
         {
-            File.Delete(status);
+            File.Delete(readyFile);
         }
     }
 
@@ -34,11 +34,12 @@ internal static partial class ArchiveCommand
     /// closes descriptor 3, which holds the lock. pgBackRest's asynchronous mode is turned off, because its daemon
     /// serves the server and would delay this command for a minute.
     /// </remarks>
-    /// <param name="data">The data directory in which it runs.</param>
+    /// <param name="dataDirectory">The data directory in which it runs.</param>
     /// <param name="log">The file to which it prints.</param>
-    public static string[] WrapInShell(string data, string command, string log) =>
+    public static string[] WrapInShell(string dataDirectory, string command, string log) =>
     [
-        "sh", "-c", """cd "$1" && PGBACKREST_ARCHIVE_ASYNC=n exec sh -c "$2" >>"$3" 2>&1 3>&-""", "sh", data, command,
+        "sh", "-c", """cd "$1" && PGBACKREST_ARCHIVE_ASYNC=n exec sh -c "$2" >>"$3" 2>&1 3>&-""", "sh", dataDirectory,
+        command,
         log,
     ];
 
@@ -57,8 +58,10 @@ internal static partial class ArchiveCommand
     /// Expands <c>%p</c>, <c>%f</c> and <c>%%</c> in a command. The path is relative to the data directory, so it
     /// consists only of names that the agent chose and needs no quotes.
     /// </summary>
-    public static string Expand(string command, string name, string file, string data) => PlaceholderPattern().Replace(
-        command, each => each.Value switch { "%p" => Path.GetRelativePath(data, file), "%f" => name, _ => "%" });
+    public static string Expand(string command, string name, string file, string dataDirectory) =>
+        PlaceholderPattern().Replace(
+            command,
+            each => each.Value switch { "%p" => Path.GetRelativePath(dataDirectory, file), "%f" => name, _ => "%" });
 
     /// <summary>Runs a program with its arguments, for at most <see cref="Timeout"/>.</summary>
     /// <returns>The exit code, which is above 125 if the command was killed for taking too long.</returns>

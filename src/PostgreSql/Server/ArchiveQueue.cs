@@ -28,10 +28,11 @@ internal sealed class ArchiveQueue(ServerPaths paths)
 
     /// <summary>The folder for unarchived files that are not needed to restore the primary's history.</summary>
     public string AbandonedFolder =>
-        Disks.GetPathOnSameMount(paths.Wal, paths, paths.InHome("set-aside/wal-unarchived"));
+        Disks.GetPathOnSameMount(paths.Wal, paths, paths.InAgentFolder("set-aside/wal-unarchived"));
 
     /// <summary>The folder for files that the archive has refused, presumably because it has them already.</summary>
-    public string RefusedFolder => Disks.GetPathOnSameMount(paths.Wal, paths, paths.InHome("set-aside/wal-refused"));
+    public string RefusedFolder =>
+        Disks.GetPathOnSameMount(paths.Wal, paths, paths.InAgentFolder("set-aside/wal-refused"));
 
     /// <summary>The queued files, in WAL order.</summary>
     public string[] Files =>
@@ -72,13 +73,13 @@ internal sealed class ArchiveQueue(ServerPaths paths)
 
     /// <summary>
     /// Whether a segment belongs to another database, such as one that an operator has moved away. The header of each
-    /// segment has PostgreSQL's system identifier, which is compared with <paramref name="system"/>.
+    /// segment has PostgreSQL's system identifier, which is compared with <paramref name="systemIdentifier"/>.
     /// </summary>
-    public static bool IsForeign(string file, ulong system, string? intendedName = null)
+    public static bool IsForeign(string file, ulong systemIdentifier, string? intendedName = null)
     {
         const int systemOffset = 24;
         if (!WalFolder.IsSegment(intendedName ?? Path.GetFileName(file))) return false;
-        return ReadHeaderField(file, systemOffset) is { } segmentSystem && segmentSystem != system;
+        return ReadHeaderField(file, systemOffset) is { } segmentSystem && segmentSystem != systemIdentifier;
     }
 
     /// <summary>Moves the files that wait for a stopped server's archiver into this queue.</summary>
@@ -98,7 +99,7 @@ internal sealed class ArchiveQueue(ServerPaths paths)
     /// Queues WAL files that an earlier primary may not have archived. Files that already wait for the server's
     /// archiver, or in <see cref="OwnFolder"/>, are skipped.
     /// </summary>
-    public void Inherit(IEnumerable<string> names) =>
+    public void EnqueueInherited(IEnumerable<string> names) =>
         Enqueue(
             [.. names.Except(ReadyNames).Where(each => !File.Exists(Path.Combine(OwnFolder, each)))], InheritedFolder);
 
@@ -132,7 +133,7 @@ internal sealed class ArchiveQueue(ServerPaths paths)
         {
             var name = Path.GetFileName(file);
             if (!names.Contains(name)) continue;
-            var isHardLink = Libc.IdentityOf(file) == Libc.IdentityOf(Path.Combine(paths.Wal, name));
+            var isHardLink = Libc.GetIdentity(file) == Libc.GetIdentity(Path.Combine(paths.Wal, name));
             if (isHardLink) DurableFile.Replace(file, File.ReadAllBytes(file));
         }
     }

@@ -22,7 +22,7 @@ internal sealed class ArchiveReadBack(ServerPaths paths)
 
     private static readonly TimeSpan RetryPause = TimeSpan.FromSeconds(30);
 
-    private readonly string _markerFolder = paths.InHome("set-aside/wal-dropped");
+    private readonly string _markerFolder = paths.InAgentFolder("set-aside/wal-dropped");
     private readonly Stopwatch _sinceFetch = new();
     private readonly SortedSet<string> _suspects = new(StringComparer.Ordinal);
 
@@ -111,7 +111,7 @@ internal sealed class ArchiveReadBack(ServerPaths paths)
     /// <summary>Fetches the marker's segment from the archive, and deletes the marker if that works.</summary>
     private bool TryConfirm(string marker, ArchiveTool reader, CancellationToken cancellation)
     {
-        if (reader.Fetch(Path.GetFileName(marker), cancellation, paths.InHome("read-back")) is not { } file)
+        if (reader.Fetch(Path.GetFileName(marker), cancellation, paths.InAgentFolder("read-back")) is not { } file)
             return false;
         File.Delete(file);
         File.Delete(marker);

@@ -89,10 +89,11 @@ internal sealed partial class ArchiveReader(
     public void CheckAreAbsent(List<ArchiveRefusal> refusals)
     {
         // An absent file is refused like most of the others: with the same exit code, and with the same output.
-        var failed = refusals.Find(IsError)
+        var suspectRefusal = refusals.Find(IsError)
             ?? FindOutlier(refusals, each => $"{each.ExitCode}")
             ?? FindOutlier(refusals, NormalizeOutput);
-        if (failed is not null) throw new IOException($"{failed.Name} cannot be fetched from the archive ({failed})");
+        if (suspectRefusal is not null)
+            throw new IOException($"{suspectRefusal.Name} cannot be fetched from the archive ({suspectRefusal})");
     }
 
     /// <summary>Returns the command's output without digits, which removes file names, times and process ids.</summary>
@@ -127,14 +128,14 @@ internal sealed partial class ArchiveReader(
     /// Returns a refusal that differs from the majority, even on a retry; null if there is none. Refusals are compared
     /// by a signature, such as the exit code. If no signature has a majority, they prove nothing, and null is returned.
     /// </summary>
-    private ArchiveRefusal? FindOutlier(List<ArchiveRefusal> refusals, Func<ArchiveRefusal, string> getAnswer)
+    private ArchiveRefusal? FindOutlier(List<ArchiveRefusal> refusals, Func<ArchiveRefusal, string> getSignature)
     {
-        var majority = refusals.GroupBy(getAnswer).FirstOrDefault(group => group.Count() * 2 > refusals.Count)?.Key;
+        var majority = refusals.GroupBy(getSignature).FirstOrDefault(group => group.Count() * 2 > refusals.Count)?.Key;
         if (majority is null) return null;
-        return refusals.Find(each => getAnswer(each) != majority && DiffersOnRetry(each));
+        return refusals.Find(each => getSignature(each) != majority && DiffersOnRetry(each));
 
         bool DiffersOnRetry(ArchiveRefusal refusal) =>
-            Fetch(refusal.Name) is not { } again || getAnswer(again) != majority;
+            Fetch(refusal.Name) is not { } again || getSignature(again) != majority;
     }
 
     /// <summary>Matches pgBackRest's warning about a repository, such as <c>repo1: [FileOpenError]</c>.</summary>

@@ -24,7 +24,7 @@ internal sealed record ArchivedRange(string From, string To, string[] Refused)
     /// Lists the WAL files of all timelines of the history except the last one, newest first. A restore needs these
     /// files to reach the last timeline.
     /// </summary>
-    public static IEnumerable<string> NamesBefore(TimelineHistory history, ulong segmentSize)
+    public static IEnumerable<string> ListFilesOfEarlierTimelines(TimelineHistory history, ulong segmentSize)
     {
         // Ends has, for each timeline, the position at which the history leaves that timeline.
         for (var index = history.Ends.Count - 2; index >= 0; index--)
@@ -33,14 +33,14 @@ internal sealed record ArchivedRange(string From, string To, string[] Refused)
             var start = index == 0 ? 0 : history.Ends[index - 1].Lsn;
             // List only the complete segments. The segment in which the timeline ends is completed on the next one.
             for (var number = end.Lsn / segmentSize; number > start / segmentSize; number--)
-                yield return NameOf(end with { Lsn = (number - 1) * segmentSize }, segmentSize);
+                yield return GetSegmentName(end with { Lsn = (number - 1) * segmentSize }, segmentSize);
             // The first timeline has no history file.
             if (index > 0) yield return WalFolder.HistoryName(end.Timeline);
         }
     }
 
     /// <summary>Returns the name of the segment file that contains the position.</summary>
-    public static string NameOf(WalPosition position, ulong segmentSize) =>
+    public static string GetSegmentName(WalPosition position, ulong segmentSize) =>
         $"{position.Timeline:X8}{WalFolder.GetSegmentSuffix(position.Lsn, segmentSize)}";
 
     /// <summary>
@@ -53,7 +53,7 @@ internal sealed record ArchivedRange(string From, string To, string[] Refused)
         bool IsSegmentBefore(WalPosition end) =>
             WalFolder.IsSegment(name)
             && name[..8] == $"{end.Timeline:X8}"
-            && string.CompareOrdinal(name, NameOf(end, segmentSize)) < 0;
+            && string.CompareOrdinal(name, GetSegmentName(end, segmentSize)) < 0;
     }
 
     /// <summary>Whether the named file precedes the range.</summary>

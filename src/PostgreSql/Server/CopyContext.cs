@@ -19,9 +19,9 @@ internal sealed class CopyContext(string[] variables)
 
     public string? NodeSocket => GetVariable("OCF_SOCKET");
 
-    public ServerOptions Options => field ??= new(each => Parameter(each.Name) ?? each.Default ?? "");
+    public ServerOptions Options => field ??= new(each => GetParameter(each.Name) ?? each.Default ?? "");
 
-    public DatabaseSettings Settings => field ??= DatabaseSettings.Read(Parameter, out _);
+    public DatabaseSettings Settings => field ??= DatabaseSettings.Read(GetParameter, out _);
 
     /// <summary>
     /// The nodes that may hold a copy. <c>OCF_NODES</c> lists all nodes, separated by spaces, each in the form
@@ -36,13 +36,13 @@ internal sealed class CopyContext(string[] variables)
     ];
 
     /// <summary>The local node; null if it is not among <see cref="Nodes"/>.</summary>
-    public CopyNode? Self => Array.Find(Nodes, each => each.Name == Parameter("CRM_meta_on_node"));
+    public CopyNode? Self => Array.Find(Nodes, each => each.Name == GetParameter("CRM_meta_on_node"));
 
     /// <summary>Whether the action is repeated at an interval, as a monitor is and a probe is not.</summary>
-    public bool IsRecurring => Parameter("CRM_meta_interval") is not (null or "0");
+    public bool IsRecurring => GetParameter("CRM_meta_interval") is not (null or "0");
 
     public TimeSpan ActionTimeout =>
-        TimeSpan.FromMilliseconds(ServerOptions.ParseNumber(Parameter("CRM_meta_timeout") ?? "") ?? 60_000);
+        TimeSpan.FromMilliseconds(ServerOptions.ParseNumber(GetParameter("CRM_meta_timeout") ?? "") ?? 60_000);
 
     /// <summary>The part of the action's time that a clean stop of the server may take.</summary>
     public TimeSpan CleanStopTimeout => ActionTimeout / 2;
@@ -58,11 +58,11 @@ internal sealed class CopyContext(string[] variables)
     /// Returns this context with the parameters that locate the programs and files of another major version.
     /// </summary>
     /// <remarks>The new parameters come first, because the first variable of a name wins.</remarks>
-    public CopyContext WithPlace(ServerPlace place) =>
+    public CopyContext WithServerLocation(ServerPlace place) =>
         new([.. place.Parameters.Select(parameter => $"OCF_RESKEY_{parameter}"), .. variables]);
 
     /// <summary>Returns the value of a resource parameter; null if it is unset or empty.</summary>
-    public string? Parameter(string name) => GetVariable($"OCF_RESKEY_{name}");
+    public string? GetParameter(string name) => GetVariable($"OCF_RESKEY_{name}");
 
     public NodeSet GetNodesMatching(Func<string, bool> matchesName) =>
         Nodes.Where(each => matchesName(each.Name)).Aggregate(NodeSet.Empty, (nodes, each) => nodes + each.Id);

@@ -34,9 +34,9 @@ internal static partial class Disks
     /// as <paramref name="folder"/>. Otherwise it is the corresponding path inside <paramref name="folder"/>.
     /// </summary>
     public static string GetPathOnSameMount(string folder, ServerPaths paths, string inHome) =>
-        GetMount(folder) == GetMount(paths.Home)
+        GetMount(folder) == GetMount(paths.AgentFolder)
             ? inHome
-            : AgentPathIn(folder, Path.GetRelativePath(paths.Home, inHome));
+            : AgentPathIn(folder, Path.GetRelativePath(paths.AgentFolder, inHome));
 
     /// <summary>
     /// Identifies the mount of a path. A file can be renamed from one path to another exactly if their results are
@@ -45,14 +45,14 @@ internal static partial class Disks
     public static (ulong? Device, string Mount) GetMount(string path)
     {
         // O_PATH: open the folder only to identify it, which needs no permission to read it.
-        const int onlyPath = 0x200000;
+        const int openPathFlag = 0x200000;
         path = NearestExistingFolder(path);
-        var descriptor = Libc.Open(path, onlyPath | Libc.CloseOnExec);
+        var descriptor = Libc.Open(path, openPathFlag | Libc.CloseOnExec);
         // The descriptor's fdinfo has a line with the id of its mount.
         var mount = ServerFiles.Read($"/proc/self/fdinfo/{descriptor}").Split('\n')
             .FirstOrDefault(each => each.StartsWith("mnt_id", StringComparison.Ordinal), "");
         _ = Libc.Close(descriptor);
-        return (Libc.IdentityOf(path)?.Device, mount);
+        return (Libc.GetIdentity(path)?.Device, mount);
     }
 
     /// <summary>Checks that each file system has room for the sum of what its folders need.</summary>

@@ -88,8 +88,8 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     public bool AllowsUpgradeLogins { get; set; }
 
     /// <summary>Whether a package upgrade has replaced the executable that the server is running.</summary>
-    public bool HasNewPrograms => Libc.IdentityOf($"/proc/{_processId}/exe") is { } running
-        && running != Libc.IdentityOf(Path.Combine(paths.Programs, "postgres"));
+    public bool HasNewPrograms => Libc.GetIdentity($"/proc/{_processId}/exe") is { } running
+        && running != Libc.GetIdentity(Path.Combine(paths.Programs, "postgres"));
 
     /// <summary>The synchronous replication rule, which <see cref="TryApply"/> puts into force.</summary>
     public SyncRule Rule { get; set; } = SyncRule.Never;
@@ -203,9 +203,9 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     /// <param name="upstream">A connection string; empty for none.</param>
     public void Attach(string upstream)
     {
-        Array.ForEach(Directory.GetFiles(paths.Home, PasswordLinkPrefix + "*"), File.Delete);
+        Array.ForEach(Directory.GetFiles(paths.AgentFolder, PasswordLinkPrefix + "*"), File.Delete);
         _upstream = upstream;
-        _passwordFile = paths.InHome($"{PasswordLinkPrefix}{Guid.NewGuid():N}");
+        _passwordFile = paths.InAgentFolder($"{PasswordLinkPrefix}{Guid.NewGuid():N}");
         if (IsAttached) File.CreateSymbolicLink(_passwordFile, "pgpass");
     }
 
@@ -247,7 +247,8 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     {
         Dispose();
         // If the postmaster outlives a clean shutdown, only its archiver is left, which gets a grace period.
-        if (_postmaster.TryShutDown(cleanStopTimeout) && _postmaster.Id is not null) _sinceShutdown.Restart();
+        if (_postmaster.TryShutDown(cleanStopTimeout) && _postmaster.RunningProcessId is not null)
+            _sinceShutdown.Restart();
         else Stop(TimeSpan.Zero);
     }
 
@@ -318,23 +319,23 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     {
         var haveSettingsChanged = _writtenSettings != DesiredSettings;
         // This has three values: true, false, or null if there is no session to ask.
-        var areSettingsShown = haveSettingsChanged ? false : ShowsSettings();
+        var areSettingsLoaded = haveSettingsChanged ? false : QueryWhetherSettingsAreLoaded();
         // Reload at once if the settings have changed or were lost. Repeat a reload without effect only after a pause.
         var isReloadDue = haveSettingsChanged || _areSettingsInForce || _sinceReload.Elapsed > ReloadRetryInterval;
-        if (areSettingsShown == false && isReloadDue)
+        if (areSettingsLoaded == false && isReloadDue)
         {
             // Unchanged settings that were in force, and no longer show, have been overridden by somebody else.
             if (!haveSettingsChanged && _areSettingsInForce) OverrideCount++;
             WriteSettings();
-            _postmaster.Signal(Postmaster.Reload);
+            _postmaster.Signal(Postmaster.ReloadSignal);
             var hasTimedOut = !Postmaster.WaitFor(IsWaitOver, ReloadTimeout);
             // A first reload may just be slow, so only a repeated one counts as ignored.
             IgnoresReloads = hasTimedOut && !haveSettingsChanged;
             // An error in the operator's settings makes the server ignore every reload, so look for one.
-            if (areSettingsShown != true) OperatorSettings.Check();
+            if (areSettingsLoaded != true) OperatorSettings.Check();
         }
 
-        if (areSettingsShown != true) return false;
+        if (areSettingsLoaded != true) return false;
         // A sync rule holds only once every server process knows it. The postmaster answers a ping only after it has
         // passed the reload signal on to all its children. The rule Never acknowledges no commit, and gets no ping.
         if (!_areSettingsInForce && Rule != SyncRule.Never) SqlSession.Ping(_postmaster.Socket, Timeout);
@@ -345,8 +346,8 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         // The wait ends when a session shows the settings, or when there is no session to ask.
         bool IsWaitOver()
         {
-            areSettingsShown = ShowsSettings();
-            return areSettingsShown != false;
+            areSettingsLoaded = QueryWhetherSettingsAreLoaded();
+            return areSettingsLoaded != false;
         }
     }
 
@@ -356,7 +357,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     /// </summary>
     public void EnsureHbaRules()
     {
-        if (WriteHbaRules()) _postmaster.Signal(Postmaster.Reload);
+        if (WriteHbaRules()) _postmaster.Signal(Postmaster.ReloadSignal);
     }
 
     public List<string[]> Query(string statements) => Sessions.Query(statements, Timeout);
@@ -391,11 +392,11 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     private void LaunchClosedToClients(params string[] arguments)
     {
         File.Delete(paths.InData("standby.signal"));
-        File.WriteAllText(paths.InHome("closed.conf"), "local all all reject\n");
+        File.WriteAllText(paths.InAgentFolder("closed.conf"), "local all all reject\n");
         Launch(
         [
             .. arguments, "--listen_addresses=", "--archive_mode=off", "--max_logical_replication_workers=0",
-            $"--hba_file={paths.InHome("closed.conf")}",
+            $"--hba_file={paths.InAgentFolder("closed.conf")}",
         ]);
     }
 
@@ -426,7 +427,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         ServerFiles.Edit(_hbaFile, text => ReplicationLogin.AddHbaRules(text, getContext(), AllowsUpgradeLogins));
 
     /// <summary>Whether a session shows the wanted settings; null if there is no session.</summary>
-    private bool? ShowsSettings()
+    private bool? QueryWhetherSettingsAreLoaded()
     {
         var rows = Sessions.TryQuery($"""
             select current_setting('{ServerSettings.Stamp}'), current_setting('synchronous_standby_names'),

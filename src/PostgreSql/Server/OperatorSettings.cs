@@ -28,12 +28,12 @@ internal sealed class OperatorSettings(ServerPaths paths, Func<ServerOptions> ge
         }
     }
 
-    public string CommonFile => paths.InHome("settings");
+    public string CommonFile => paths.InAgentFolder("settings");
 
     private string ArchiveCommand => $"{new ArchiveTool(paths, getOptions()).PgBackRestPrefix} archive-push %p";
 
     /// <summary>This node's configuration file, or a file that includes both it and the common lines.</summary>
-    private string CurrentFile => CommonLines == "" ? paths.Config : paths.InHome("combined.conf");
+    private string CurrentFile => CommonLines == "" ? paths.Config : paths.InAgentFolder("combined.conf");
 
     /// <summary>Why the configuration does not load; empty if it did at the last check.</summary>
     public string Error { get; private set; } = "";
@@ -44,7 +44,7 @@ internal sealed class OperatorSettings(ServerPaths paths, Func<ServerOptions> ge
     public string UsableFile => Error != "" && IsSaved ? SavedFile : CurrentFile;
 
     /// <summary>The file with the last settings that loaded.</summary>
-    public string SavedFile => paths.InHome("last-good.conf");
+    public string SavedFile => paths.InAgentFolder("last-good.conf");
 
     /// <summary>Writes the files that <see cref="UsableFile"/> may name.</summary>
     public void Write()

@@ -12,10 +12,10 @@ namespace Ocf.PostgreSql;
 internal sealed class Postmaster(ServerPaths paths)
 {
     /// <summary>The signals SIGHUP and SIGTERM.</summary>
-    public const int Reload = 1, Terminate = 15;
+    public const int ReloadSignal = 1, TerminateSignal = 15;
 
     /// <summary>The signals SIGINT and SIGQUIT, which request a fast and an immediate shutdown.</summary>
-    private const int FastStop = 2, ImmediateStop = 3;
+    private const int FastStopSignal = 2, ImmediateStopSignal = 3;
 
     private const long MaxLogBytes = 64 << 20;
 
@@ -38,7 +38,8 @@ internal sealed class Postmaster(ServerPaths paths)
     /// The process id of the postmaster; null if it is not running. The id in the PID file is verified, because after a
     /// reboot another process may have it.
     /// </summary>
-    public int? Id => ServerOptions.ParseNumber(PidFileLines[0]) is { } id && BelongsToServer(id) ? id : null;
+    public int? RunningProcessId =>
+        ServerOptions.ParseNumber(PidFileLines[0]) is { } id && BelongsToServer(id) ? id : null;
 
     /// <summary>Whether the eighth line of the PID file says that the server accepts connections.</summary>
     public bool IsReady => PidFileLines is [_, _, _, _, _, _, _, "ready", ..];
@@ -84,7 +85,7 @@ internal sealed class Postmaster(ServerPaths paths)
         var id = Spawn.StartDetached(launch, GetDescriptorNumber(devNull), output, output);
         // A negative result is the negated error number.
         if (id < 0) throw new IOException($"{launch.Path} cannot be run: {Marshal.GetPInvokeErrorMessage(-id)}");
-        WaitFor(() => ProcessEntry.Find(id) is null || Id == id, TimeSpan.MaxValue);
+        WaitFor(() => ProcessEntry.Find(id) is null || RunningProcessId == id, TimeSpan.MaxValue);
         return id;
     }
 
@@ -99,7 +100,7 @@ internal sealed class Postmaster(ServerPaths paths)
 
     public void Signal(int signal)
     {
-        if (Id is { } id) _ = Libc.Signal(id, signal);
+        if (RunningProcessId is { } id) _ = Libc.Signal(id, signal);
     }
 
     /// <summary>
@@ -108,8 +109,8 @@ internal sealed class Postmaster(ServerPaths paths)
     /// </summary>
     public bool TryShutDown(TimeSpan timeout)
     {
-        if (Id is not { } id) return true;
-        Signal(FastStop);
+        if (RunningProcessId is not { } postmasterId) return true;
+        Signal(FastStopSignal);
         // A server that a signal has stopped must be continued before it can react.
         Signal(Libc.Continue);
         var waited = Stopwatch.StartNew();
@@ -117,8 +118,8 @@ internal sealed class Postmaster(ServerPaths paths)
 
         bool HasShutDown()
         {
-            if (waited.Elapsed > ConsumerTimeout) TerminateConsumers(id);
-            return !BelongsToServer(id) || (waited.Elapsed > StopGrace && HasOnlyArchiverLeft(id));
+            if (waited.Elapsed > ConsumerTimeout) TerminateConsumers(postmasterId);
+            return !BelongsToServer(postmasterId) || (waited.Elapsed > StopGrace && HasOnlyArchiverLeft(postmasterId));
         }
     }
 
@@ -129,13 +130,13 @@ internal sealed class Postmaster(ServerPaths paths)
     /// <param name="cleanStopTimeout">How long a clean stop may take, which sends all WAL to the standbys.</param>
     public void Stop(TimeSpan cleanStopTimeout)
     {
-        if (Id is { } id)
+        if (RunningProcessId is { } id)
         {
             if (cleanStopTimeout > TimeSpan.Zero && TryShutDown(cleanStopTimeout))
                 WaitFor(() => !BelongsToServer(id), ArchiverTimeout);
 
             // These signals do nothing if the clean stop has ended the server.
-            Signal(ImmediateStop);
+            Signal(ImmediateStopSignal);
             Signal(Libc.Continue);
             WaitFor(() => !BelongsToServer(id), StopGrace);
         }
@@ -183,19 +184,19 @@ internal sealed class Postmaster(ServerPaths paths)
     /// Terminates the WAL senders that do not serve our standbys. A clean stop waits until every WAL consumer has
     /// confirmed all WAL, which a logical consumer may never do, and clients have no primary meanwhile.
     /// </summary>
-    private static void TerminateConsumers(int id)
+    private static void TerminateConsumers(int postmasterId)
     {
-        foreach (var sender in ServerProcess.GetChildren(id)[ServerProcess.Sender])
+        foreach (var sender in ServerProcess.GetChildren(postmasterId)[ServerProcess.Sender])
             // The process title of a WAL sender names the role that has logged in. Standbys use the replication role.
             if (!sender.Arguments[0].Contains($"{ServerProcess.Sender} {ReplicationLogin.Role} "))
-                sender.Signal(Terminate);
+                sender.Signal(TerminateSignal);
     }
 
-    private bool HasOnlyArchiverLeft(int id)
+    private bool HasOnlyArchiverLeft(int postmasterId)
     {
         try
         {
-            var remaining = ServerProcess.GetChildren(id);
+            var remaining = ServerProcess.GetChildren(postmasterId);
             return remaining.Contains(ServerProcess.Archiver)
                 && !remaining.Contains(ServerProcess.Sender)
                 && ControlFile.Read(paths).State is "shut down" or "shut down in recovery";
@@ -242,11 +243,11 @@ internal sealed class Postmaster(ServerPaths paths)
     {
         try
         {
-            if (Libc.IdentityOf($"/proc/{process}/cwd") is not { } folder) return false;
+            if (Libc.GetIdentity($"/proc/{process}/cwd") is not { } folder) return false;
             var program = Path.GetFileName(new FileInfo($"/proc/{process}/exe").LinkTarget);
             if (program is not ("postgres" or "postgres (deleted)")) return false;
-            if (matchesWorkingDirectory && folder == Libc.IdentityOf(paths.Data)) return true;
-            return File.ReadAllText($"/proc/{process}/cmdline").Contains($"config_file={paths.Home}/");
+            if (matchesWorkingDirectory && folder == Libc.GetIdentity(paths.Data)) return true;
+            return File.ReadAllText($"/proc/{process}/cmdline").Contains($"config_file={paths.AgentFolder}/");
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

@@ -30,7 +30,7 @@ internal sealed class ReplicationLogin(string password)
         $"host={string.Join(',', node.Addresses)} port={options.Port} user={Role} dbname=postgres gssencmode=disable "
         + (options.SslMode == "" ? "" : $"sslmode={options.SslMode} ")
         + (options.RootCertificate is { } file ? $"sslrootcert={ServerSettings.Quote(file)} " : "")
-        + $"passfile={ServerSettings.Quote(paths.InHome("pgpass"))} connect_timeout=5 "
+        + $"passfile={ServerSettings.Quote(paths.InAgentFolder("pgpass"))} connect_timeout=5 "
         + "keepalives_idle=4 keepalives_interval=2 keepalives_count=3 tcp_user_timeout=10000 "
         + "options=--tcp_user_timeout=20000";
 
@@ -59,7 +59,7 @@ internal sealed class ReplicationLogin(string password)
 
     /// <summary>Writes the password file, in the format of <c>.pgpass</c>.</summary>
     public void WriteFile(ServerPaths paths) => ServerFiles.WriteIfChanged(
-        paths.InHome("pgpass"), $"*:*:*:{Role}:{password.Replace(@"\", @"\\").Replace(":", @"\:")}\n");
+        paths.InAgentFolder("pgpass"), $"*:*:*:{Role}:{password.Replace(@"\", @"\\").Replace(":", @"\:")}\n");
 
     /// <summary>
     /// Creates or corrects the replication role on a primary. The granted functions are those that the manual of

@@ -25,12 +25,12 @@ internal sealed class ReplicationSlots(Func<string, List<string[]>> query, NodeI
     /// </summary>
     public void EnsureSlotsFor(NodeSet nodes)
     {
-        var names = $"'{{{string.Join(',', nodes.Select(ServerSettings.GetSlotName))}}}'::name[]";
+        var slotNames = $"'{{{string.Join(',', nodes.Select(ServerSettings.GetSlotName))}}}'::name[]";
         query($"""
-            select pg_drop_replication_slot(slot_name) {FromOurSlots} and not active and (slot_name <> all ({names})
+            select pg_drop_replication_slot(slot_name) {FromOurSlots} and not active and (slot_name <> all ({slotNames})
                 or wal_status = 'lost' or restart_lsn is null
                 or (coalesce(xmin, catalog_xmin) is not null and pg_is_in_recovery()));
-            select pg_create_physical_replication_slot(name, true) from unnest({names}) name
+            select pg_create_physical_replication_slot(name, true) from unnest({slotNames}) name
                 where name not in (select slot_name {FromOurSlots})
             """);
     }
@@ -57,9 +57,9 @@ internal sealed class ReplicationSlots(Func<string, List<string[]>> query, NodeI
     /// <summary>
     /// Advances the inactive slots to the position that the primary has published, but not past the replayed WAL.
     /// </summary>
-    public void AdvanceOnStandby(ulong keptFrom)
+    public void AdvanceOnStandby(ulong publishedPosition)
     {
-        var target = $"least('{DatabaseCopyFormatter.FormatLsn(keptFrom)}', pg_last_wal_replay_lsn())";
+        var target = $"least('{DatabaseCopyFormatter.FormatLsn(publishedPosition)}', pg_last_wal_replay_lsn())";
         var isBehind = $"restart_lsn < {target}";
         query($"""
             select pg_replication_slot_advance(slot_name, {target}) {FromOurSlots} and not active and {isBehind}

@@ -62,7 +62,7 @@ internal static class ServerFiles
     /// <param name="user">The system user of the server, for the advice in the error message.</param>
     public static void CreateFolders(ServerPaths paths, string user, params string[] extraFolders)
     {
-        foreach (var folder in (string[])[paths.Data, paths.Home, .. extraFolders])
+        foreach (var folder in (string[])[paths.Data, paths.AgentFolder, .. extraFolders])
         {
             try
             {

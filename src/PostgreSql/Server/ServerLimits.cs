@@ -70,12 +70,14 @@ internal static partial class ServerLimits
         if (hasNote) return;
         const int sourceColumn = 2, fileColumn = 3;
         // The agent sets a limit either on the command line or in a file of its own folder. Keep the name and value.
-        var chosen = query($"select name, setting, source, sourcefile from pg_settings where name in ({QuotedNames})")
-            .FindAll(row => row[sourceColumn] == "command line" || Path.GetDirectoryName(row[fileColumn]) == paths.Home)
-            .ConvertAll(row => row[..sourceColumn]);
-        if (chosen is []) return;
-        var settingLines = string.Concat(chosen.Select(FormatSettingLine));
-        var markerLine = $"ocf.limits = '{string.Join(' ', chosen.Select(row => string.Join('=', row)))}'\n";
+        var chosenLimits =
+            query($"select name, setting, source, sourcefile from pg_settings where name in ({QuotedNames})")
+                .FindAll(row =>
+                    row[sourceColumn] == "command line" || Path.GetDirectoryName(row[fileColumn]) == paths.AgentFolder)
+                .ConvertAll(row => row[..sourceColumn]);
+        if (chosenLimits is []) return;
+        var settingLines = string.Concat(chosenLimits.Select(FormatSettingLine));
+        var markerLine = $"ocf.limits = '{string.Join(' ', chosenLimits.Select(row => string.Join('=', row)))}'\n";
         ServerFiles.Edit(paths.AutoConfig, text => text.TrimEnd('\n') + '\n' + settingLines + markerLine);
     }
 
@@ -83,15 +85,17 @@ internal static partial class ServerLimits
     /// Returns each limit's running value and the value that the operator's settings ask for. The server cannot report
     /// the latter, because the note overrides those settings.
     /// </summary>
-    /// <param name="lines">The name, value and file of each line of the configuration, without the note.</param>
-    public static IEnumerable<(string Name, int Running, int Wanted)> Read(
-        Func<string, List<string[]>> query, List<string[]> lines) =>
+    /// <param name="configurationLines">
+    /// The name, value and file of each line of the configuration, without the note.
+    /// </param>
+    public static IEnumerable<(string Name, int Running, int Wanted)> ReadRunningAndWantedValues(
+        Func<string, List<string[]>> query, List<string[]> configurationLines) =>
         from row in query($"select name, setting, boot_val from pg_settings where name in ({QuotedNames})")
         let name = row[0]
         let running = ServerOptions.ParseNumber(row[1]) ?? 0
         let builtInDefault = row[2]
         // The last line that sets the limit wins.
-        let lastLine = lines.FindLast(line => line[0] == name)
+        let lastLine = configurationLines.FindLast(line => line[0] == name)
         let configured = lastLine?[1] ?? builtInDefault
         select (name, running, ServerOptions.ParseNumber(configured) ?? running);
 

@@ -50,13 +50,13 @@ internal sealed partial class ServerOptions(Func<ResourceParameter, string> getV
         $"a major version from {ServerPaths.OldestVersion} on"));
 
     /// <summary>The folder of PostgreSQL's executables; null if it is to be detected.</summary>
-    public string? Programs => ReadPath(ProgramsParameter);
+    public string? ProgramsDirectory => ReadPath(ProgramsParameter);
 
     /// <summary>The data directory; null if it is to be detected.</summary>
-    public string? Data => ReadPath(DataParameter);
+    public string? DataDirectory => ReadPath(DataParameter);
 
     /// <summary>The path of <c>postgresql.conf</c>; null if it is to be detected.</summary>
-    public string? Config => ReadPath(ConfigParameter);
+    public string? ConfigPath => ReadPath(ConfigParameter);
 
     public string Port =>
         ReadValidated(PortParameter, text => ParseNumber(text) is >= 1 and <= 65535, "a number from 1 to 65535");
@@ -72,7 +72,7 @@ internal sealed partial class ServerOptions(Func<ResourceParameter, string> getV
         "networks with their prefix lengths, such as '10.0.0.0/24 fd00::/64'"));
 
     /// <summary>The folder for the WAL; null if the WAL is in the data directory.</summary>
-    public string? Wal => ReadPath(WalParameter);
+    public string? WalDirectory => ReadPath(WalParameter);
 
     public string Settings => getValue(SettingsParameter);
 
@@ -132,8 +132,8 @@ internal sealed partial class ServerOptions(Func<ResourceParameter, string> getV
     public void Validate()
     {
         // Reading a property validates its parameter.
-        _ = (Version, Programs, Data, Config, Port, User, SlotSize, Clients);
-        _ = (Wal, Stanza, RestoreCommand, BackupCommand, SslMode);
+        _ = (Version, ProgramsDirectory, DataDirectory, ConfigPath, Port, User, SlotSize, Clients);
+        _ = (WalDirectory, Stanza, RestoreCommand, BackupCommand, SslMode);
         // The agent writes some server settings itself, and the operator must not set those.
         if (ServerSettings.ParseSettingNames(Settings).FirstOrDefault(ServerSettings.IsOwned) is { } reservedName)
             throw new AgentException(

@@ -25,7 +25,7 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
     /// The folder of the agent's own files. It is outside the data directory, whose content a rewind or a copy
     /// replaces.
     /// </summary>
-    public string Home => Data + ".ocf";
+    public string AgentFolder => Data + ".ocf";
 
     /// <summary>The folder of the write-ahead log.</summary>
     public string Wal => InData("pg_wal");
@@ -35,16 +35,16 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
     /// <summary>The file of <c>ALTER SYSTEM</c>, which the server reads last.</summary>
     public string AutoConfig => InData("postgresql.auto.conf");
 
-    public string Log => InHome("server.log");
+    public string Log => InAgentFolder("server.log");
 
     /// <summary>The file that stores <see cref="Owner"/>.</summary>
-    public string OwnerFile => InHome("resource");
+    public string OwnerFile => InAgentFolder("resource");
 
     /// <summary>
     /// The file in which a procedure, such as an upgrade, stores the major version that the resource's parameters may
     /// change to.
     /// </summary>
-    public string PermitFile => InHome("next-version");
+    public string PermitFile => InAgentFolder("next-version");
 
     /// <summary>
     /// The id of the resource whose agent last started this copy. Empty if the agent has never started it.
@@ -55,7 +55,7 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
 
     public string InData(string name) => Path.Combine(Data, name);
 
-    public string InHome(string name) => Path.Combine(Home, name);
+    public string InAgentFolder(string name) => Path.Combine(AgentFolder, name);
 
     /// <summary>
     /// Resolves the paths. Explicit parameters have priority. The remaining paths are derived from the installed
@@ -67,11 +67,11 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
         var options = context.Options;
 
         // Keep the layouts that fit the configured version and program folder.
-        var layouts = ListLayouts(root).Where(each => Matches(each.Version, options.Version))
+        var layouts = ListLayouts(root).Where(each => MatchesVersion(each.Version, options.Version))
             .OrderByDescending(each => each.Version).ToList();
-        if (options.Programs is { } configuredPrograms)
+        if (options.ProgramsDirectory is { } configuredPrograms)
             layouts.RemoveAll(each => each.Paths.Programs != configuredPrograms);
-        var data = options.Data ?? ReadDataDirectory(options.Config)
+        var data = options.DataDirectory ?? ReadDataDirectory(options.ConfigPath)
             ?? ChooseDefaultData(layouts.ConvertAll(each => each.Paths), context.Resource);
         // If the data directory has no version file, look for one in the agent's folder.
         var version = ReadVersionFile(data) ?? ReadVersionFile(data + ".ocf");
@@ -79,14 +79,14 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
         // Prefer the programs of the layout that owns the data directory, then those of the data's version, then the
         // newest. A search that finds no layout returns a default tuple, whose Paths is null.
         var owningLayout = layouts.Find(each => each.Paths.Data == data).Paths;
-        var sameVersionLayout = layouts.Find(each => Matches(each.Version, version)).Paths;
+        var sameVersionLayout = layouts.Find(each => MatchesVersion(each.Version, version)).Paths;
         var newestLayout = layouts.FirstOrDefault().Paths;
-        var programs = options.Programs ?? owningLayout?.Programs ?? sameVersionLayout?.Programs
+        var programs = options.ProgramsDirectory ?? owningLayout?.Programs ?? sameVersionLayout?.Programs
             ?? newestLayout?.Programs ?? "/usr/bin";
-        var config = options.Config ?? FindOriginalConfig(data) ?? FindDefaultConfig(data, root);
+        var config = options.ConfigPath ?? FindOriginalConfig(data) ?? FindDefaultConfig(data, root);
         return new ServerPaths(programs, data, config);
 
-        static bool Matches(int layoutVersion, int? required) =>
+        static bool MatchesVersion(int layoutVersion, int? required) =>
             required is null || required == layoutVersion || layoutVersion == AnyVersion;
     }
 
@@ -97,7 +97,7 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
     public void RememberConfig()
     {
         if (Config == FindOriginalConfig(Data) && Config != FindDefaultConfig(Data, root: ""))
-            ServerFiles.WriteIfChanged(InHome("config"), Config);
+            ServerFiles.WriteIfChanged(InAgentFolder("config"), Config);
     }
 
     /// <summary>Returns the major version that <c>postgres --version</c> prints; null if it prints none.</summary>
@@ -184,7 +184,9 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
         var paths = new ServerPaths(Programs: "", data, Config: "");
         // Once the agent has started this copy, only the file that RememberConfig has written still has the path.
         var config =
-            paths.Owner == "" ? FindConfigOfLastStart(data) : ServerFiles.ReadIfAccessible(paths.InHome("config"));
+            paths.Owner == ""
+                ? FindConfigOfLastStart(data)
+                : ServerFiles.ReadIfAccessible(paths.InAgentFolder("config"));
         return File.Exists(config) ? config : null;
     }
 

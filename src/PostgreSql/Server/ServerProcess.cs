@@ -96,7 +96,7 @@ internal sealed partial record ServerProcess(int Id)
         return WakeUntil(before + 1) && WakeUntil(before + 2);
 
         bool WakeUntil(long targetSleepCount) =>
-            Signal(Postmaster.Reload) && Postmaster.WaitFor(() => SleepCount >= targetSleepCount, WakeTimeout);
+            Signal(Postmaster.ReloadSignal) && Postmaster.WaitFor(() => SleepCount >= targetSleepCount, WakeTimeout);
     }
 
     /// <summary>

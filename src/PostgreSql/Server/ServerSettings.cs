@@ -16,7 +16,7 @@ namespace Ocf.PostgreSql;
 /// The operator's configuration file to include; see <see cref="OperatorSettings.UsableFile"/>.
 /// </param>
 /// <param name="Upstream">The connection string for the copy to stream from; empty for none.</param>
-/// <param name="Rule">
+/// <param name="SyncRule">
 /// The synchronous replication rule, which says which standbys a commit waits for. On a standby it names no real
 /// standby, so that no commit is acknowledged if somebody promotes the server by hand.
 /// </param>
@@ -25,7 +25,7 @@ namespace Ocf.PostgreSql;
 /// because recycling a segment would overwrite the linked file too.
 /// </param>
 internal sealed partial record ServerSettings(
-    NodeId Self, string Port, string SlotSize, string IncludedFile, string Upstream, SyncRule Rule,
+    NodeId Self, string Port, string SlotSize, string IncludedFile, string Upstream, SyncRule SyncRule,
     bool MayRecycle = true)
 {
     /// <summary>
@@ -88,10 +88,10 @@ internal sealed partial record ServerSettings(
     /// The value of <c>synchronous_standby_names</c>. No standby is named <c>ocf_nobody</c>, so that name makes all
     /// commits wait.
     /// </summary>
-    public string StandbyNames => Rule.IsAlone ? ""
-        : $"ANY 1 ({string.Join(", ", Rule.Awaited.Select(GetApplicationName).DefaultIfEmpty("ocf_nobody"))})";
+    public string StandbyNames => SyncRule.IsAlone ? ""
+        : $"ANY 1 ({string.Join(", ", SyncRule.Awaited.Select(GetApplicationName).DefaultIfEmpty("ocf_nobody"))})";
 
-    public static string GetFilePath(ServerPaths paths) => paths.InHome("postgresql.conf");
+    public static string GetFilePath(ServerPaths paths) => paths.InAgentFolder("postgresql.conf");
 
     /// <summary>Whether the agent controls that setting, so that the operator may not set it.</summary>
     public static bool IsOwned(string name) => ManagedSettings.Contains(name) || ClearedSettings.Contains(name);

@@ -31,7 +31,7 @@ internal sealed class SettingsSurvey
     public SettingsSurvey(Func<string, List<string[]>> query, ServerPaths paths, string commonFile)
     {
         var lines = QueryConfigurationLines(query, paths);
-        var limits = ServerLimits.Read(query, lines).ToList();
+        var limits = ServerLimits.ReadRunningAndWantedValues(query, lines).ToList();
 
         // Leave out the limits, and the other settings that the agent controls.
         var settings = QuerySettings(query).FindAll(

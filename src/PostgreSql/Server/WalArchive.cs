@@ -44,7 +44,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     private readonly ArchiveReadBack _readBack = new(paths);
 
     /// <summary>Runs while the queue has files.</summary>
-    private readonly Stopwatch _sinceQueueFilled = new();
+    private readonly Stopwatch _sinceQueueNonEmpty = new();
 
     /// <summary>The time since the oldest file that waits for the server's archiver has changed.</summary>
     private readonly Stopwatch _sinceOldestChanged = new();
@@ -89,38 +89,40 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     /// waiting.
     /// </summary>
     /// <param name="published">The archived range that the last primary has published, as text.</param>
-    /// <param name="reader">Null if the agent has no command that reads the archive.</param>
-    public void Advance(Func<string, List<string[]>> query, LocalCopy local, string published, ArchiveTool? reader)
+    /// <param name="archiveReader">Null if the agent has no command that reads the archive.</param>
+    public void Advance(
+        Func<string, List<string[]>> query, LocalCopy localCopy, string published, ArchiveTool? archiveReader)
     {
-        var isPrimary = local.Server == ServerState.Primary;
-        if (_queue.IsEmpty) _sinceQueueFilled.Reset();
-        else _sinceQueueFilled.Start();
-        if (reader is not null) _readBack.Advance(reader, EnsureCancellationToken());
+        var isPrimary = localCopy.Server == ServerState.Primary;
+        if (_queue.IsEmpty) _sinceQueueNonEmpty.Reset();
+        else _sinceQueueNonEmpty.Start();
+        if (archiveReader is not null) _readBack.Advance(archiveReader, EnsureCancellationToken());
 
         // A standby has work only if files are queued. It must also stream from the primary first, because until then
         // it cannot tell which of its WAL the new timeline has abandoned.
-        if (!isPrimary && (!local.IsStreaming || _queue.IsEmpty)) return;
+        if (!isPrimary && (!localCopy.IsStreaming || _queue.IsEmpty)) return;
 
         // Check the server's own archiver.
         var archiver = ArchiverStatus.Read(query);
         var isArchivingPrimary = isPrimary && archiver.Mode != "off";
         UnarchivedCount = isArchivingPrimary ? CountStuckFiles(archiver) : 0;
-        if (isPrimary && reader is not null)
+        if (isPrimary && archiveReader is not null)
             _readBack.Observe(archiver.Failures, archiver.LastFailed, archiver.LastArchived, archiver.SegmentSize);
 
         // A standby adopts the published range in each round, and a primary once after its promotion.
-        var history = new WalFolder(paths.Wal).ReadHistoryUpTo(new(local.NewestTimeline, ulong.MaxValue));
-        var isNewTimeline = _rangeTimeline != local.NewestTimeline;
+        var history = new WalFolder(paths.Wal).ReadHistoryUpTo(new(localCopy.NewestTimeline, ulong.MaxValue));
+        var isNewTimeline = _rangeTimeline != localCopy.NewestTimeline;
         if (!isPrimary || isNewTimeline)
         {
             ResetRange(published, archiver, history, isPrimary);
-            _rangeTimeline = isPrimary ? local.NewestTimeline : 0;
+            _rangeTimeline = isPrimary ? localCopy.NewestTimeline : 0;
         }
 
         // Collect the result of a finished pass, and extend the range over the files that are archived now.
         if (_pass is { IsCompleted: true } finishedPass)
-            EndPass(finishedPass, archiver, canReadArchive: reader is not null);
-        if (isPrimary && Range is { } range) Range = ExtendRange(range, history, local.Position, archiver.SegmentSize);
+            EndPass(finishedPass, archiver, canReadArchive: archiveReader is not null);
+        if (isPrimary && Range is { } range)
+            Range = ExtendRange(range, history, localCopy.Position, archiver.SegmentSize);
         RetainFromLsn = Range?.EndLsn(archiver.SegmentSize) ?? ulong.MaxValue;
         if (_pass is not null || _queue.IsEmpty) return;
 
@@ -134,7 +136,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         // Start the next pass.
         var pass = new ArchivePass(paths, history, archiver.SegmentSize, Range, archiver.Command, isArchivingPrimary)
         {
-            System = local.System, Archive = reader,
+            System = localCopy.System, Archive = archiveReader,
         };
         var cancellation = EnsureCancellationToken();
         _pass = Background.Run(() => pass.Run(cancellation));
@@ -164,7 +166,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         _passWarning = null;
         _suspectedRefusals.Clear();
         _readBack.ForgetFailures();
-        _sinceQueueFilled.Reset();
+        _sinceQueueNonEmpty.Reset();
         _oldestWaitingFile = default;
         UnarchivedCount = 0;
     }
@@ -184,7 +186,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
 
     /// <summary>Returns a warning if files have waited in the agent's queue for too long, and otherwise null.</summary>
     private string? DescribeWaitingFiles() =>
-        _sinceQueueFilled.Elapsed > WarningDelay && _queue.Files is [var first, ..]
+        _sinceQueueNonEmpty.Elapsed > WarningDelay && _queue.Files is [var first, ..]
             ? _passWarning ?? $"WAL waits for the archive, from {first} on: see to the archiving of the primary"
             : null;
 
@@ -222,19 +224,20 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         var historyFile = WalFolder.HistoryName(history.End.Timeline);
         var queued = _queue.Files.Select(Path.GetFileName).ToHashSet();
         // These are the files from before the present timeline, newest first.
-        var names = ArchivedRange.NamesBefore(history, segmentSize);
+        var earlierFiles = ArchivedRange.ListFilesOfEarlierTimelines(history, segmentSize);
         if (Range is not { } publishedRange || !EndsOnEarlierTimeline(publishedRange))
         {
             // Nothing shows what is archived, so go back to the first segment that is missing or marked as done. That
             // includes segments without any status, which a crash can leave.
-            _queue.Inherit(names.Where(WalFolder.IsSegment).TakeWhile(each => HasFile(each) && !_queue.IsDone(each)));
+            _queue.EnqueueInherited(
+                earlierFiles.Where(WalFolder.IsSegment).TakeWhile(each => HasFile(each) && !_queue.IsDone(each)));
             return new ArchivedRange(historyFile, historyFile, Refused: []);
         }
 
         // Go back until a file is in the published range, or this copy lacks it. In the first case there is no gap.
-        var inherited = names.TakeWhile(each => publishedRange.EndsBefore(each) && HasFile(each)).ToList();
-        _queue.Inherit(inherited);
-        if (names.ElementAtOrDefault(inherited.Count) is not { } firstNotInherited) return publishedRange;
+        var inherited = earlierFiles.TakeWhile(each => publishedRange.EndsBefore(each) && HasFile(each)).ToList();
+        _queue.EnqueueInherited(inherited);
+        if (earlierFiles.ElementAtOrDefault(inherited.Count) is not { } firstNotInherited) return publishedRange;
         var hasGap = publishedRange.EndsBefore(firstNotInherited);
         if (!hasGap) return publishedRange;
 
@@ -269,7 +272,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         var byNeed = earlier.ToLookup(NeedsArchiving, each => Path.GetFileName(each));
         var needed = byNeed[true];
         var unneeded = byNeed[false];
-        _queue.Inherit(needed);
+        _queue.EnqueueInherited(needed);
 
         // Hide them all from the server's archiver, except the needed ones that already wait for it.
         _queue.MarkDone([.. unneeded, .. needed.Except(_queue.ReadyNames)]);
@@ -295,7 +298,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         var waiting = _queue.Files.Select(each => Path.GetFileName(each)).Except(refused).Concat(_queue.ReadyNames);
         var waitingAfterRange = waiting
             .Where(each => range.EndsBefore(each) && ArchivedRange.BelongsToHistory(history, segmentSize, each));
-        var currentSegment = ArchivedRange.NameOf(flushed, segmentSize);
+        var currentSegment = ArchivedRange.GetSegmentName(flushed, segmentSize);
         var firstUnarchived = waitingAfterRange.Append(currentSegment).Order(StringComparer.Ordinal).First();
         return range with { To = firstUnarchived, Refused = refused };
     }

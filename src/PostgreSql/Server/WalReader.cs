@@ -80,7 +80,7 @@ internal sealed class WalReader(
             // Each record must point back to the one before it. For the first record, that predecessor has not been
             // read, so it is read now to see that it ends at the start. A checkpoint is trusted without this check.
             var isLinked = previousStart is null
-                ? start == checkpoint || RecordEndsAt(record.Previous, start.Lsn)
+                ? start == checkpoint || DoesRecordEndAt(record.Previous, start.Lsn)
                 : record.Previous == previousStart;
             if (!isLinked) break;
             end = new WalPosition(TimelineAt(record.Start), record.End);
@@ -129,7 +129,8 @@ internal sealed class WalReader(
     /// A WAL receiver writes partial pages, so the last new record may be followed by a stale one with a valid
     /// checksum, from a recycled segment or from this segment before a rewind. Only its back link reveals that.
     /// </summary>
-    private bool RecordEndsAt(ulong recordStart, ulong end) => recordStart < end && ReadRecord(recordStart)?.End == end;
+    private bool DoesRecordEndAt(ulong recordStart, ulong end) =>
+        recordStart < end && ReadRecord(recordStart)?.End == end;
 
     /// <summary>
     /// Reads the record at a position, which may span pages, and verifies its checksum. Returns its start, its back

@@ -25,7 +25,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
     public Action<Resource, bool>? OnRoleObserved { get; init; }
 
     /// <summary>Watches running resources for failures between two monitors; null if nothing watches them.</summary>
-    public ResourceProcesses? Processes { get; init; }
+    public ResourceWatcher? Processes { get; init; }
 
     /// <summary>Called when an agent has ended, with the resource, the action, the reply and the duration.</summary>
     public Action<Resource, AgentAction, AgentReply, TimeSpan>? OnAgentFinished { get; init; }
@@ -200,17 +200,18 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
     }
 
     /// <summary>Builds the data for an agent's <c>notify</c> variables, with one clone instance per node.</summary>
-    private AgentNotification CreateNotification(PeerNews update, Resource resource)
+    private AgentNotification CreateNotification(PeerNews peerChange, Resource resource)
     {
         // A transition is the whole planned change of the clone. An unplanned change, such as the loss of a node, has
         // none, so use one with the current state and no planned actions.
-        var transition = update.Transition
-            ?? new(update.Active, update.Promoted, Demote: default, Stop: default, Start: default, Promote: default);
+        var transition = peerChange.Transition
+            ?? new(peerChange.Active, peerChange.Promoted, Demote: default, Stop: default, Start: default,
+                Promote: default);
         var instances = configuration.AllNodes.Select(node => new NotifiedInstance(
             resource.Id, configuration.NameOf(node),
             IsActive: transition.Active.Contains(node),
             IsPromoted: transition.Promoted.Contains(node),
-            IsSubject: update.Subjects.Contains(node))
+            IsSubject: peerChange.Subjects.Contains(node))
         {
             Planned =
             [
@@ -219,6 +220,6 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
                    select action.Word(),
             ],
         });
-        return new AgentNotification(update.IsBefore, update.Action.Word(), instances);
+        return new AgentNotification(peerChange.IsBefore, peerChange.Action.Word(), instances);
     }
 }

@@ -35,7 +35,7 @@ internal sealed class ParameterValidator(AgentHost host)
     {
         var errors = new List<string>();
         var reloadable = new List<string>();
-        var calls = new List<AgentInvocation>();
+        var validations = new List<AgentInvocation>();
         foreach (var changes in request.Resources.GroupBy(change => change.Next.Agent))
         {
             // Skip system services, and agents that this node lacks.
@@ -47,11 +47,11 @@ internal sealed class ParameterValidator(AgentHost host)
                 string[] faults = [.. FindNewFaults(agent, sameAgentDefinition, next)];
                 errors.AddRange(faults.Select(fault => $"{next.Id}: {fault}; see: ocf agent info {name}"));
                 if (current is not null && AgentRunner.CanReload(agent, current, next)) reloadable.Add(next.Id);
-                if (faults.Length == 0 && agent.Offers(ValidateAction)) calls.Add(CreateInvocation(name, next));
+                if (faults.Length == 0 && agent.Offers(ValidateAction)) validations.Add(CreateInvocation(name, next));
             }
         }
 
-        foreach (var batch in calls.Take(MaxValidated).Chunk(MaxParallelValidations))
+        foreach (var batch in validations.Take(MaxValidated).Chunk(MaxParallelValidations))
         {
             var runs = await Task.WhenAll(batch.Select(host.RunAsync));
             // Only a rejection counts. Other failures are about this node, such as a volume that is mounted elsewhere.

@@ -12,7 +12,7 @@ internal sealed class ArbiterProcess(string directory, IPEndPoint endPoint, Node
 {
     public const string DefaultDirectory = "/var/lib/ocf-arbiter";
 
-    public TimeProvider Time { get; init; } = LeaseClock.OfMachine;
+    public TimeProvider Time { get; init; } = LeaseClock.ForThisMachine;
 
     /// <summary>Reads the key in an arbiter's directory, and generates it first if there is none.</summary>
     public static TlsIdentity LoadOrCreateIdentity(string directory)

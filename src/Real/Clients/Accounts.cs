@@ -21,8 +21,8 @@ internal static unsafe partial class Accounts
     private const int BufferTooSmallError = 34;
 
     // How long callers wait for a lookup: longer while the key has no previous result to fall back on.
-    private static readonly TimeSpan FirstTimeout = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan LaterTimeout = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan TimeoutWithoutResult = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan TimeoutWithPreviousResult = TimeSpan.FromMilliseconds(200);
     private static readonly Dictionary<string, CacheEntry> Cache = [];
 
     /// <summary>One of the C library's reentrant lookups, such as <c>getpwnam_r</c>, with its key bound.</summary>
@@ -81,7 +81,7 @@ internal static unsafe partial class Accounts
             if (cached.Lookup.IsCompleted) cached.StartLookup(lookUp);
         }
 
-        var timeout = cached.LastResult is null ? FirstTimeout : LaterTimeout;
+        var timeout = cached.LastResult is null ? TimeoutWithoutResult : TimeoutWithPreviousResult;
         var remaining = timeout - Stopwatch.GetElapsedTime(cached.StartedAt);
         if (remaining > TimeSpan.Zero) Task.WaitAny([cached.Lookup], remaining);
         return cached.LastResult;

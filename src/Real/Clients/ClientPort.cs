@@ -13,9 +13,9 @@ namespace Ocf.Real;
 /// Connects the local clients to the node's components (paper 3.3.2). It keeps the open sessions, posts their requests
 /// to the node's thread, and routes each answer to the session that waits for it.
 /// </summary>
-/// <param name="post">Delivers an event to the components, on the node's thread.</param>
+/// <param name="postEvent">Delivers an event to the components, on the node's thread.</param>
 /// <param name="call">Runs an action on the node's thread.</param>
-internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller poller, Codec codec, Stack stack)
+internal sealed class ClientPort(Action<Event> postEvent, Action<Action> call, Poller poller, Codec codec, Stack stack)
     : IClients, IBatchingPort
 {
     private static readonly TimeSpan CongestionPollInterval = TimeSpan.FromMilliseconds(10);
@@ -46,8 +46,8 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
         where T : ClientAnswer
     {
         var session = new SingleCall();
-        var id = Open(session);
-        post(request with { Call = new ClientCall(id, Number: 1) });
+        var id = OpenSession(session);
+        postEvent(request with { Call = new ClientCall(id, Number: 1) });
         var answers = await session.Ended.Task.ConfigureAwait(false);
         _sessions.TryRemove(id, out _);
         if (answers is null) throw new IOException("the node has lost the answer");
@@ -56,7 +56,7 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
 
     /// <summary>Begins a session without a socket.</summary>
     /// <returns>The session id to use in its calls.</returns>
-    public ulong Open(IClientSession session)
+    public ulong OpenSession(IClientSession session)
     {
         var id = (ulong)Interlocked.Increment(ref _lastSessionId);
         _sessions[id] = session;
@@ -106,7 +106,7 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
     /// <summary>Posts a client's request, or the end of its call, to the components.</summary>
     public void Post(Event clientEvent)
     {
-        if (clientEvent is not CallEnded || _hasCallEndedSubscriber) post(clientEvent);
+        if (clientEvent is not CallEnded || _hasCallEndedSubscriber) postEvent(clientEvent);
     }
 
     /// <summary>

@@ -23,7 +23,7 @@ namespace Ocf.Real;
 /// </para>
 /// </remarks>
 internal sealed class ClientSession(
-    ClientPort port, Socket socket, WatchedSocket watched, ProgramCalls calls, Action<ProgramCalls> onRequest)
+    ClientPort port, Socket socket, WatchedSocket socketWatcher, ProgramCalls calls, Action<ProgramCalls> onRequest)
     : IClientSession
 {
     /// <summary>A batch of answers is written as soon as it reaches this size.</summary>
@@ -76,7 +76,7 @@ internal sealed class ClientSession(
     {
         // A socket that blocked would stop the node's thread, which reads and writes it.
         socket.Blocking = false;
-        var frames = new FrameReader(socket, watched, MaxFrameBytes);
+        var frames = new FrameReader(socket, socketWatcher, MaxFrameBytes);
         var isTooLong = false;
         try
         {
@@ -86,29 +86,32 @@ internal sealed class ClientSession(
                 // Move to the thread pool, so that a read-only client uses little of the node's thread.
                 if (!HasUseAccess) await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
                 // The request is null if it cannot be decoded. ProgramCalls handles that case too.
-                var ask = ClientFrames.TryDecode<ClientAsk>(frame.Span, port.Codec, out var decoded) ? decoded : null;
-                var mayCarryClusterFile = ask?.Request is ChangeConfiguration or PreviewChange or RecoverCluster;
+                var envelope =
+                    ClientFrames.TryDecode<ClientAsk>(frame.Span, port.Codec, out var decoded) ? decoded : null;
+                var mayCarryClusterFile = envelope?.Request is ChangeConfiguration or PreviewChange or RecoverCluster;
                 isTooLong = frame.Length > ClientFrames.MaxAsk && !mayCarryClusterFile;
                 if (isTooLong) break;
                 // Attach the client's process to a request that joins a process group, and to a group message from a
                 // client that has not joined (its member number is 0).
-                if (HasUseAccess && ask?.Request is JoinGroup or SayInGroup { Member: 0 })
+                if (HasUseAccess && envelope?.Request is JoinGroup or SayInGroup { Member: 0 })
                 {
                     // Reading /proc needs locks that the node's thread must not wait for.
                     _process ??= await Task.Run(() => PeerAccess.GetProcess(socket), stopping).ConfigureAwait(false);
-                    if (ask.Request is JoinGroup join) ask = ask with { Request = join with { Process = _process } };
-                    if (ask.Request is SayInGroup send) ask = ask with { Request = send with { Process = _process } };
+                    if (envelope.Request is JoinGroup join)
+                        envelope = envelope with { Request = join with { Process = _process } };
+                    if (envelope.Request is SayInGroup send)
+                        envelope = envelope with { Request = send with { Process = _process } };
                 }
 
-                await IdentifyUserAsync(ask, stopping).ConfigureAwait(false);
+                await IdentifyUserAsync(envelope, stopping).ConfigureAwait(false);
                 // Back pressure: a request that stores something in the cluster waits while a component is congested.
-                if (ask?.Request is ClientRequest { Needs: ClientAccess.Use })
+                if (envelope?.Request is ClientRequest { Needs: ClientAccess.Use })
                     await port.WaitUntilUncongestedAsync(stopping).ConfigureAwait(false);
                 // The periodic wait below limits only one connection. Without this check, a client could still fill
                 // the node's queue by sending a few requests on each of many new connections.
                 if (port.IsNodeQueueFull())
                     await port.WaitForNodeThreadAsync().WaitAsync(stopping).ConfigureAwait(false);
-                if (!TryHandle(AddAuthor(ask))) break;
+                if (!TryHandle(AddAuthor(envelope))) break;
                 // Periodically let the node's thread catch up, so that this connection cannot fill its queue.
                 if (requestCount % ProgramCalls.MaxOpen == 0)
                     await port.WaitForNodeThreadAsync().WaitAsync(stopping).ConfigureAwait(false);
@@ -168,32 +171,34 @@ internal sealed class ClientSession(
     }
 
     /// <summary>Looks up who the client is, if this request depends on it.</summary>
-    private async ValueTask IdentifyUserAsync(ClientAsk? ask, CancellationToken stopping)
+    private async ValueTask IdentifyUserAsync(ClientAsk? envelope, CancellationToken stopping)
     {
         // The system user of the monitor service may make some requests without being an administrator, unless it
         // connects as a gateway on behalf of someone else (a delegation).
-        var isAllowedForMonitor = ask?.Request is ClientRequest { IsUnrestrictedForMonitor: true };
+        var isAllowedForMonitor = envelope?.Request is ClientRequest { IsUnrestrictedForMonitor: true };
         if (!MayAdminister && isAllowedForMonitor && Delegation.FromPeer(socket) is null)
             calls.IsMonitor = await Task.Run(() => MonitorUser.IsPeer(socket), stopping).ConfigureAwait(false);
 
         // The person behind the client is looked up once, at the first request that is audited or administrative.
         if (_user is not null || !HasUseAccess) return;
         var needsLogin =
-            ask?.Request is ClientRequest { AuditText: not null } or ChangeState { Needs: ClientAccess.Administer };
+            envelope?.Request is ClientRequest { AuditText: not null }
+                or ChangeState { Needs: ClientAccess.Administer };
         if (!needsLogin) return;
         _user = await LoginUser.IdentifyAsync(socket, MayAdminister).ConfigureAwait(false);
         calls.LoginSuffix = _user.AuditSuffix;
     }
 
     /// <summary>Adds the client's identity to a request that records its author.</summary>
-    private ClientAsk? AddAuthor(ClientAsk? ask)
+    private ClientAsk? AddAuthor(ClientAsk? envelope)
     {
-        if (ask?.Request is IAuditedRequest change) ask = ask with { Request = change.WithAuthor(CreateAuthor()) };
-        if (ask?.Request is ChangeConfiguration file)
-            ask = ask with { Request = file with { By = _user?.AppendToAuthor(file.By) ?? file.By } };
-        if (ask?.Request is RunProcedure run)
-            ask = ask with { Request = run with { By = _user?.AppendToAuthor(run.By) ?? run.By } };
-        return ask;
+        if (envelope?.Request is IAuditedRequest change)
+            envelope = envelope with { Request = change.WithAuthor(CreateAuthor()) };
+        if (envelope?.Request is ChangeConfiguration file)
+            envelope = envelope with { Request = file with { By = _user?.AppendToAuthor(file.By) ?? file.By } };
+        if (envelope?.Request is RunProcedure run)
+            envelope = envelope with { Request = run with { By = _user?.AppendToAuthor(run.By) ?? run.By } };
+        return envelope;
     }
 
     private StateAuthor CreateAuthor() =>
@@ -223,11 +228,11 @@ internal sealed class ClientSession(
     }
 
     /// <summary>Handles a request. Returns false if the client must be disconnected.</summary>
-    private bool TryHandle(ClientAsk? ask)
+    private bool TryHandle(ClientAsk? envelope)
     {
         lock (calls)
         {
-            PostAndFlush(calls.Take(ask));
+            PostAndFlush(calls.Take(envelope));
             // A client is hopeless if it keeps sending requests and never reads that its calls were lost.
             return !calls.IsHopeless;
         }
@@ -252,14 +257,14 @@ internal sealed class ClientSession(
         try
         {
             while (!TryWriteAll())
-                await watched.WhenWritableAsync().WaitAsync(ProgramCalls.Patience).ConfigureAwait(false);
+                await socketWatcher.WhenWritableAsync().WaitAsync(ProgramCalls.Patience).ConfigureAwait(false);
         }
         catch (Exception exception) when (
             exception is SocketException or OperationCanceledException or ObjectDisposedException or TimeoutException)
         {
             // The client no longer reads. Close the socket, so that the request loop ends too.
             await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-            watched.Dispose();
+            socketWatcher.Dispose();
             socket.Dispose();
         }
     }

@@ -15,7 +15,7 @@ internal sealed class PeerAccess
     // The socket options SOL_SOCKET, SO_PEERCRED and SO_PEERGROUPS.
     private const int SocketLevel = 1;
     private const int PeerCredentialsOption = 17;
-    private const int Groups = 59;
+    private const int PeerGroupsOption = 59;
 
     // The size of struct ucred, and the offsets of the user id and the group id. The process id comes first.
     private const int CredentialsSize = 12, UserIdOffset = 4, GroupIdOffset = 8;
@@ -78,7 +78,7 @@ internal sealed class PeerAccess
         Span<byte> credentials = stackalloc byte[CredentialsSize];
         peer.GetRawSocketOption(SocketLevel, PeerCredentialsOption, credentials);
         var groups = new byte[sizeof(uint) * MaxGroups];
-        var length = peer.GetRawSocketOption(SocketLevel, Groups, groups);
+        var length = peer.GetRawSocketOption(SocketLevel, PeerGroupsOption, groups);
         var userId = BitConverter.ToUInt32(credentials[UserIdOffset..]);
         var primaryGroup = BitConverter.ToUInt32(credentials[GroupIdOffset..]);
         return new PeerUser(
@@ -92,7 +92,9 @@ internal sealed class PeerAccess
         Span<byte> credentials = stackalloc byte[CredentialsSize];
         peer.GetRawSocketOption(SocketLevel, PeerCredentialsOption, credentials);
         var actor =
-            Delegation.FromPeer(peer) is { } other ? $"for={other.Name}" : $"pid={BitConverter.ToInt32(credentials)}";
+            Delegation.FromPeer(peer) is { } delegation
+                ? $"for={delegation.Name}"
+                : $"pid={BitConverter.ToInt32(credentials)}";
         var caller = $"uid={BitConverter.ToUInt32(credentials[UserIdOffset..])} {actor}";
         return caller[..Math.Min(caller.Length, MaxCallerLength)];
     }
@@ -105,8 +107,8 @@ internal sealed class PeerAccess
         Span<byte> credentials = stackalloc byte[CredentialsSize];
         peer.GetRawSocketOption(SocketLevel, PeerCredentialsOption, credentials);
         // The start time tells this process from a later one with the same id.
-        var process = BitConverter.ToInt32(credentials);
-        return new ProgramProcess(process, ProcessEntry.Find(process)?.Start ?? 0);
+        var processId = BitConverter.ToInt32(credentials);
+        return new ProgramProcess(processId, ProcessEntry.Find(processId)?.Start ?? 0);
     }
 
     internal ClientAccess? GetAccess(uint user, IReadOnlyList<uint> groups)

@@ -24,7 +24,7 @@ internal sealed class DiskProcess(string program, string path, string lockFile) 
     private const string WorkingDirectoryPrefix = "/proc/self/cwd/";
 
     private readonly Lock _lock = new();
-    private Socket? _child;
+    private Socket? _childSocket;
     private bool _isDisposed;
 
     /// <summary>
@@ -42,7 +42,7 @@ internal sealed class DiskProcess(string program, string path, string lockFile) 
         }
     }
 
-    public long Open() => SendRequest(DiskRequest.Open, at: 0, dataToWrite: [], readBuffer: []);
+    public long Open() => SendRequest(DiskRequest.Open, offset: 0, dataToWrite: [], readBuffer: []);
 
     public int Read(Span<byte> blocks, long offset) =>
         (int)SendRequest(DiskRequest.Read, offset, dataToWrite: [], blocks);
@@ -60,11 +60,11 @@ internal sealed class DiskProcess(string program, string path, string lockFile) 
     /// <summary>
     /// Sends a request to the child, and returns the number in its answer. For a read, that is the count of bytes read.
     /// </summary>
-    private long SendRequest(DiskRequest request, long at, ReadOnlySpan<byte> dataToWrite, Span<byte> readBuffer)
+    private long SendRequest(DiskRequest request, long offset, ReadOnlySpan<byte> dataToWrite, Span<byte> readBuffer)
     {
         // Only Open may start a child: a new child in the middle of an exchange might find another device.
         var child = Connect(mayStart: request == DiskRequest.Open);
-        string fault;
+        string errorText;
         try
         {
             using var stream = new NetworkStream(child, ownsSocket: false);
@@ -73,14 +73,14 @@ internal sealed class DiskProcess(string program, string path, string lockFile) 
             // The request is its kind (1 byte), the offset (8), the length (4), and the data of a write.
             Span<byte> header = stackalloc byte[1 + sizeof(long) + sizeof(int)];
             header[0] = (byte)request;
-            BitConverter.TryWriteBytes(header[1..], at);
+            BitConverter.TryWriteBytes(header[1..], offset);
             BitConverter.TryWriteBytes(header[^sizeof(int)..], dataToWrite.Length + readBuffer.Length);
             stream.Write(header);
             if (!dataToWrite.IsEmpty) stream.Write(dataToWrite);
 
             // The answer is an error text. If that is empty, a number and the data of a read follow.
-            fault = reader.ReadString();
-            if (fault == "")
+            errorText = reader.ReadString();
+            if (errorText == "")
             {
                 var number = reader.ReadInt64();
                 if (request == DiskRequest.Read) stream.ReadExactly(readBuffer[..(int)number]);
@@ -90,10 +90,10 @@ internal sealed class DiskProcess(string program, string path, string lockFile) 
         catch (Exception exception) when (exception is IOException or ObjectDisposedException)
         {
             Disconnect();
-            fault = $"the process that serves {path} has ended";
+            errorText = $"the process that serves {path} has ended";
         }
 
-        throw new IOException(fault);
+        throw new IOException(errorText);
     }
 
     /// <summary>Returns the socket to the child. If there is no child and that is allowed, starts one.</summary>
@@ -101,22 +101,22 @@ internal sealed class DiskProcess(string program, string path, string lockFile) 
     {
         lock (_lock)
         {
-            if (_child is not null) return _child;
+            if (_childSocket is not null) return _childSocket;
             if (_isDisposed || !mayStart) throw new IOException($"{path} is closed");
         }
 
         // The child is started outside the lock, so Dispose may be called in the meantime.
-        var started = StartChild();
+        var newSocket = StartChild();
         lock (_lock)
         {
             if (!_isDisposed)
             {
-                _child = started;
-                return started;
+                _childSocket = newSocket;
+                return newSocket;
             }
         }
 
-        started.Dispose();
+        newSocket.Dispose();
         throw new IOException($"{path} is closed");
     }
 
@@ -125,8 +125,8 @@ internal sealed class DiskProcess(string program, string path, string lockFile) 
         Socket? child;
         lock (_lock)
         {
-            child = _child;
-            _child = null;
+            child = _childSocket;
+            _childSocket = null;
         }
         child?.Dispose();
     }
@@ -147,30 +147,31 @@ internal sealed class DiskProcess(string program, string path, string lockFile) 
         var fullPath = Path.GetFullPath(path.StartsWith(WorkingDirectoryPrefix, StringComparison.Ordinal)
             ? path[WorkingDirectoryPrefix.Length..]
             : path);
-        string[] arguments = [DiskServer.Argument, fullPath, lockFile, Scheduling.Disabled ? "" : "lock-memory"];
+        string[] arguments =
+            [DiskServer.Argument, fullPath, lockFile, Scheduling.IsRealtimeDisabled ? "" : "lock-memory"];
         var launch = new Launch(program, arguments, runtimeVariables) { Name = "ocf-disk" };
         var devNullDescriptor = (int)devNull.DangerousGetHandle();
 
         // Drop this thread's realtime priority, if it has one, so that the child does not inherit it.
-        Scheduling.Reset();
+        Scheduling.RestoreStartPriority();
         // The result is the process id, or else a negated error number.
-        var process = Spawn.StartDetached(launch, socketPair[1], devNullDescriptor, devNullDescriptor);
+        var processId = Spawn.StartDetached(launch, socketPair[1], devNullDescriptor, devNullDescriptor);
         _ = Libc.Close(socketPair[1]);
-        if (process > 0)
+        if (processId > 0)
         {
-            new Thread(() => Reap(process)) { Name = "disk child", IsBackground = true }.Start();
+            new Thread(() => Reap(processId)) { Name = "disk child", IsBackground = true }.Start();
             return new Socket(new SafeSocketHandle(socketPair[0], ownsHandle: true));
         }
 
         _ = Libc.Close(socketPair[0]);
-        throw new IOException($"cannot start the process for {path}: {Marshal.GetPInvokeErrorMessage(-process)}");
+        throw new IOException($"cannot start the process for {path}: {Marshal.GetPInvokeErrorMessage(-processId)}");
     }
 
     /// <summary>Waits for the child to exit, so that it does not remain as a zombie.</summary>
-    private static void Reap(int process)
+    private static void Reap(int processId)
     {
         int result;
-        do result = Libc.Wait(process, out _, options: 0);
+        do result = Libc.Wait(processId, out _, options: 0);
         while (result < 0 && Marshal.GetLastPInvokeError() == Libc.Interrupted);
     }
 }

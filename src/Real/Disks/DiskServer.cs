@@ -100,10 +100,10 @@ internal static class DiskServer
         if (descriptor < 0) throw new IOException($"{lockFile} cannot be opened; remove it");
         // Retry briefly, because the previous process needs a moment to see that its node has ended.
         const int maxAttempts = 20, retryDelayMilliseconds = 25;
-        var diskByte = Crc32.HashToUInt32(Encoding.UTF8.GetBytes(path));
+        var lockedByteOffset = Crc32.HashToUInt32(Encoding.UTF8.GetBytes(path));
         for (var tries = 0; tries < maxAttempts; tries++)
         {
-            if (Libc.TryLockByte(descriptor, diskByte)) return;
+            if (Libc.TryLockByte(descriptor, lockedByteOffset)) return;
             Thread.Sleep(retryDelayMilliseconds);
         }
 

@@ -71,7 +71,7 @@ public sealed class FenceBench(ClusterConfiguration cluster, string? folder) : I
         RunAsync(device, target, action, (agent, call) => agent.StepFor(call));
 
     /// <summary>Returns the abilities that the agent's meta-data declares, without contacting the device.</summary>
-    internal async Task<FenceAbilities> DescribeAsync(FencingDevice device)
+    internal async Task<FenceAbilities> ReadAbilitiesAsync(FencingDevice device)
     {
         // The runner reads the meta-data before each step, but does not run a step whose Refusal is set, even to "".
         var refusedStep = new FenceStep("metadata", Refusal: "");
@@ -87,7 +87,7 @@ public sealed class FenceBench(ClusterConfiguration cluster, string? folder) : I
     /// <param name="remembered">
     /// The agents that have declared unfencing before. This counts if their meta-data cannot be read now.
     /// </param>
-    internal async Task<ClusterConfiguration> ScopeAsync(params string[] remembered)
+    internal async Task<ClusterConfiguration> ApplyDeviceScopesAsync(params string[] remembered)
     {
         using var runner = CreateRunner((_, _) => { });
         return await runner.ApplyDeviceScopesAsync(cluster, running: null, remembered).ConfigureAwait(false);
@@ -121,7 +121,7 @@ public sealed class FenceBench(ClusterConfiguration cluster, string? folder) : I
         };
     }
 
-    private FenceRunner CreateRunner(FenceRunner.Answer answer) => new(self: default, cluster, _children, answer)
+    private FenceRunner CreateRunner(FenceRunner.Answer onReply) => new(self: default, cluster, _children, onReply)
     {
         Folder = folder is null ? FenceRunner.DefaultFolder : Path.GetFullPath(folder),
         MetaData = MetaData,

@@ -66,13 +66,13 @@ internal sealed class FenceRunner(
     /// <summary>Returns why this machine cannot use the device; null if it can.</summary>
     public string? WhyNotUsable(FencingDevice device)
     {
-        string? why;
-        if (device.IsWatchdog) why = HardwareWatchdog.WhyNotUsable(GetWatchdogPath(device));
-        else if (GetAgentPath(device.Agent) is { } path) why = ProgramFile.WhyNotRunnable(path);
-        else why = "it is no fence agent: fence_NAME or the path of a program";
+        string? problem;
+        if (device.IsWatchdog) problem = HardwareWatchdog.WhyNotUsable(GetWatchdogPath(device));
+        else if (GetAgentPath(device.Agent) is { } path) problem = ProgramFile.WhyNotRunnable(path);
+        else problem = "it is no fence agent: fence_NAME or the path of a program";
         if (device.IsPoisonPill && !File.Exists(GetParameter(device, SharedDiskParameter)))
-            why = $"'{SharedDiskParameter}' must name a disk or file that all nodes share";
-        return why is null ? null : $"fence agent {device.Agent}, of device {device.Id}: {why}";
+            problem = $"'{SharedDiskParameter}' must name a disk or file that all nodes share";
+        return problem is null ? null : $"fence agent {device.Agent}, of device {device.Id}: {problem}";
     }
 
     /// <summary>Starts the power request of a component. The reply goes to <c>onReply</c>.</summary>
@@ -92,7 +92,7 @@ internal sealed class FenceRunner(
         if (device.IsWatchdog)
         {
             var watchdog = _watchdogs.GetOrAdd(GetWatchdogPath(device), WatchdogThread.ForDevice);
-            watchdog.Ask(call, reply => onReply(component, reply));
+            watchdog.Execute(call, reply => onReply(component, reply));
             return;
         }
 
@@ -160,10 +160,10 @@ internal sealed class FenceRunner(
         var node = configuration.NameOf(call.Target);
         var spec = new ChildSpec(
             path, Arguments: [], Environment, Input: "", call.Timeout, IsUrgent: call.Action != PowerAction.Check);
-        var rules = new FenceParameters(device);
+        var parameterRules = new FenceParameters(device);
         // A parameter may name a file that holds its value. Do not read that file if the parameter is ignored anyway.
         var usedParameters = device.Parameters.Where(
-            each => !ParameterName.IsFromFile(each.Key) || rules.WhyIgnored(each.Key, each.Value) is null);
+            each => !ParameterName.IsFromFile(each.Key) || parameterRules.WhyIgnored(each.Key, each.Value) is null);
         _parameterFiles.Resolve(
             [.. usedParameters], parameters => MetaData.Get(spec, abilities => Run(parameters, abilities)));
 
@@ -174,7 +174,7 @@ internal sealed class FenceRunner(
             // The values that were read from files must obey the same rules as those in the configuration.
             var fileErrors =
                 from each in parameters.All.Except(device.Parameters)
-                let why = rules.WhyIgnored(each.Key, each.Value)
+                let why = parameterRules.WhyIgnored(each.Key, each.Value)
                 where why is not null
                 select $"the file of '{each.Key}': {why}";
             var step = chooseStep(agent);

@@ -53,12 +53,12 @@ internal sealed class PoisonPill(Func<PoisonPillFile> open)
         {
             if (call.Action == PowerAction.Condemn)
             {
-                var registered = disk.WritePill(call.Target, call.Life);
-                return new PowerReply(call.Id, PowerOutcome.Off, Reason: "") { Reader = registered };
+                var registeredIncarnation = disk.WritePill(call.Target, call.Life);
+                return new PowerReply(call.Id, PowerOutcome.Off, Reason: "") { Reader = registeredIncarnation };
             }
 
-            var (reader, pill) = disk.ReadPill(call.Target, call.Life);
-            return new PowerReply(call.Id, PowerOutcome.On, Reason: "") { Life = pill, Reader = reader };
+            var (reader, pillIncarnation) = disk.ReadPill(call.Target, call.Life);
+            return new PowerReply(call.Id, PowerOutcome.On, Reason: "") { Life = pillIncarnation, Reader = reader };
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

@@ -38,8 +38,8 @@ internal sealed class PoisonPillFile(string path, string cluster, NodeId self, I
     /// </returns>
     public (ulong Reader, ulong Pill) ReadPill(NodeId node, ulong incarnation) => DirectFile.Use(path, disk, file =>
     {
-        var (registered, pill) = Read(file, node);
-        if (incarnation > 0 && registered != incarnation) Write(file, node, block: 0, incarnation);
+        var (registered, pill) = ReadArea(file, node);
+        if (incarnation > 0 && registered != incarnation) WriteBlock(file, node, block: 0, incarnation);
         return (incarnation > 0 ? incarnation : registered, pill);
     });
 
@@ -48,14 +48,14 @@ internal sealed class PoisonPillFile(string path, string cluster, NodeId self, I
     /// <returns>The node's registered incarnation; zero for none.</returns>
     public ulong WritePill(NodeId node, ulong incarnation) => DirectFile.Use(path, disk, file =>
     {
-        var (registered, pill) = Read(file, node);
+        var (registered, pill) = ReadArea(file, node);
         if (incarnation == 0) incarnation = registered;
-        if (pill < incarnation) Write(file, node, 1 + self.Index, incarnation);
+        if (pill < incarnation) WriteBlock(file, node, 1 + self.Index, incarnation);
         return registered;
     });
 
     /// <summary>Returns the node's registered incarnation, and the latest one for which there is a pill.</summary>
-    private (ulong Registered, ulong Pill) Read(ISharedDisk file, NodeId node)
+    private (ulong Registered, ulong Pill) ReadArea(ISharedDisk file, NodeId node)
     {
         using var buffer = new AlignedBlocks(BlocksPerNode);
         var content = buffer.Bytes;
@@ -66,8 +66,8 @@ internal sealed class PoisonPillFile(string path, string cluster, NodeId self, I
 
         var length = file.Read(content, GetBlockOffset(node, block: 0));
         var pill = 0UL;
-        for (var at = BlockLength; at < length; at += BlockLength)
-            pill = Math.Max(pill, ParseBlock(content[at..Math.Min(length, at + BlockLength)]));
+        for (var blockStart = BlockLength; blockStart < length; blockStart += BlockLength)
+            pill = Math.Max(pill, ParseBlock(content[blockStart..Math.Min(length, blockStart + BlockLength)]));
         var registered = ParseBlock(content[..Math.Min(length, BlockLength)]);
         return (registered, pill);
     }
@@ -86,7 +86,7 @@ internal sealed class PoisonPillFile(string path, string cluster, NodeId self, I
         return BinaryPrimitives.ReadUInt64LittleEndian(block[IncarnationOffset..]);
     }
 
-    private void Write(ISharedDisk file, NodeId node, int block, ulong incarnation)
+    private void WriteBlock(ISharedDisk file, NodeId node, int block, ulong incarnation)
     {
         using var buffer = new AlignedBlocks(1);
         var content = buffer.Bytes;

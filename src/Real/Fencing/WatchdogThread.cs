@@ -19,14 +19,15 @@ internal sealed class WatchdogThread(Func<PowerCall, PowerReply> callDevice, Act
     /// <summary>How long disposal waits for the call that stops the watchdog of a node that has left.</summary>
     private const int StopTimeoutMilliseconds = 10_000;
 
-    // _work guards the queue and wakes the watchdog's thread. _done wakes the node's thread when a call has ended.
-    private readonly SystemGate _work = new();
-    private readonly SystemGate _done = new();
+    // _queueGate guards the queue and wakes the watchdog's thread. _completionGate wakes the node's thread when a call
+    // has ended.
+    private readonly SystemGate _queueGate = new();
+    private readonly SystemGate _completionGate = new();
     private readonly Queue<(PowerCall Call, Action<PowerReply> Answer)> _calls = new();
     private Thread? _thread;
     private bool _isStopping;
 
-    // The next three fields are guarded by _done.
+    // The next three fields are guarded by _completionGate.
     private int _pendingCalls;
 
     // Whether the node's thread stopped waiting before the last call had ended.
@@ -47,7 +48,7 @@ internal sealed class WatchdogThread(Func<PowerCall, PowerReply> callDevice, Act
     /// <summary>
     /// Queues a call, and waits up to <see cref="Timeout"/> for it to end. Called on the node's thread.
     /// </summary>
-    public void Ask(PowerCall request, Action<PowerReply> onReply)
+    public void Execute(PowerCall request, Action<PowerReply> onReply)
     {
         if (AdmitOrSkip(request) is { } skippedReply)
         {
@@ -55,10 +56,10 @@ internal sealed class WatchdogThread(Func<PowerCall, PowerReply> callDevice, Act
             return;
         }
 
-        using (_work.Hold())
+        using (_queueGate.Hold())
         {
             _calls.Enqueue((request, onReply));
-            _work.Pulse();
+            _queueGate.Pulse();
         }
 
         if (_thread is null)
@@ -67,14 +68,14 @@ internal sealed class WatchdogThread(Func<PowerCall, PowerReply> callDevice, Act
             _thread.Start();
         }
 
-        using (_done.Hold())
+        using (_completionGate.Hold())
         {
             var startedAt = Environment.TickCount64;
             var limit = (long)Timeout.TotalMilliseconds;
             var remaining = limit;
             while (_pendingCalls > 0 && remaining > 0)
             {
-                _done.Wait((int)remaining);
+                _completionGate.Wait((int)remaining);
                 remaining = limit - (Environment.TickCount64 - startedAt);
             }
 
@@ -84,10 +85,10 @@ internal sealed class WatchdogThread(Func<PowerCall, PowerReply> callDevice, Act
 
     public void Dispose()
     {
-        using (_work.Hold())
+        using (_queueGate.Hold())
         {
             _isStopping = true;
-            _work.Pulse();
+            _queueGate.Pulse();
         }
 
         _thread?.Join(StopTimeoutMilliseconds);
@@ -97,7 +98,7 @@ internal sealed class WatchdogThread(Func<PowerCall, PowerReply> callDevice, Act
     /// <returns>The reply to give for a skipped feed; null if the call is to be made.</returns>
     private PowerReply? AdmitOrSkip(PowerCall request)
     {
-        using var hold = _done.Hold();
+        using var hold = _completionGate.Hold();
         if (request.Action == PowerAction.KeepOn && _pendingCalls > 0)
             return new PowerReply(request.Id, PowerOutcome.Failed, "its driver has yet to end the last request")
             {
@@ -118,15 +119,15 @@ internal sealed class WatchdogThread(Func<PowerCall, PowerReply> callDevice, Act
     private void Loop()
     {
         // Raise this thread's scheduling priority, if that is permitted.
-        _ = Scheduling.TryRaise();
+        _ = Scheduling.TryRaiseToRealtime();
         while (DequeueNext() is var (request, onReply))
         {
             var reply = callDevice(request);
             onReply(reply);
-            using var hold = _done.Hold();
+            using var hold = _completionGate.Hold();
             _pendingCalls--;
             _lastFeedReply = request.Action == PowerAction.KeepOn ? reply : null;
-            _done.Pulse();
+            _completionGate.Pulse();
         }
 
         close();
@@ -135,8 +136,8 @@ internal sealed class WatchdogThread(Func<PowerCall, PowerReply> callDevice, Act
     /// <summary>Waits for the next call. Returns null once the thread is stopping and no call is left.</summary>
     private (PowerCall Call, Action<PowerReply> Answer)? DequeueNext()
     {
-        using var hold = _work.Hold();
-        while (_calls.Count == 0 && !_isStopping) _work.Wait(-1);
+        using var hold = _queueGate.Hold();
+        while (_calls.Count == 0 && !_isStopping) _queueGate.Wait(-1);
         return _calls.TryDequeue(out var next) ? next : null;
     }
 }

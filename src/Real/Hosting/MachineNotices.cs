@@ -24,7 +24,7 @@ internal static class MachineNotices
     /// Reports a missing realtime priority, but only if the node has asked for it, which <c>--no-realtime</c> prevents.
     /// </summary>
     public static IEnumerable<Finding> CheckPriority(bool isRealtime) =>
-        isRealtime || Scheduling.Disabled ? [] : [NoRealtimePriority.Of()];
+        isRealtime || Scheduling.IsRealtimeDisabled ? [] : [NoRealtimePriority.Of()];
 
     /// <summary>Reports a stop timeout that is shorter than the agent advises; null if it is long enough.</summary>
     public static Finding? CheckStopTimeout(Resource resource, AgentDescription agent) =>

@@ -35,17 +35,17 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
     private const long PeerFaultIntervalMilliseconds = 60_000;
 
     /// <summary>For each node, the tick count before which no further fault of that peer is logged.</summary>
-    private readonly long[] _quietUntil = new long[NodeSet.Capacity];
+    private readonly long[] _peerFaultsMutedUntil = new long[NodeSet.Capacity];
     private PacketRefusalText _refusalText = new(configuration);
 
     /// <summary>The tick count until which a peer's different configuration is not logged.</summary>
     private long _differencesExpectedUntil;
 
     // The last logged state, so that only changes are logged.
-    private bool? _quorate;
-    private NodeSet _reachable;
-    private ViewId _view;
-    private int _level;
+    private bool? _loggedQuorate;
+    private NodeSet _loggedReachable;
+    private ViewId _loggedView;
+    private int _loggedLevel;
 
     /// <summary>
     /// Set once the node has left. <see cref="Left"/> is raised with it only at <see cref="GoodbyeSaid"/>, when the
@@ -127,8 +127,10 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
             case ConfigurationAgreed:
                 ExpectDifferences();
                 break;
-            case PeerMisbehaved misbehaviour when Environment.TickCount64 >= _quietUntil[misbehaviour.Node.Index]:
-                _quietUntil[misbehaviour.Node.Index] = Environment.TickCount64 + PeerFaultIntervalMilliseconds;
+            case PeerMisbehaved misbehaviour
+                when Environment.TickCount64 >= _peerFaultsMutedUntil[misbehaviour.Node.Index]:
+                _peerFaultsMutedUntil[misbehaviour.Node.Index] =
+                    Environment.TickCount64 + PeerFaultIntervalMilliseconds;
                 log.Error("peer", $"this node {ComplaintTracker.CreateFinding(misbehaviour, configuration).Text}");
                 break;
             case LifeOver over:
@@ -263,34 +265,34 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
 
     private void OnContactsChanged(NodeSet reachable)
     {
-        var lost = _reachable - reachable;
-        var gained = reachable - _reachable;
+        var lost = _loggedReachable - reachable;
+        var gained = reachable - _loggedReachable;
         if (!lost.IsEmpty)
             log.Notice(
                 "contact", $"lost contact with {JoinNames(lost)}", new LogFact(LogEvent.ContactLost, ListNames(lost)));
         if (!gained.IsEmpty) log.Notice("contact", $"in contact with {JoinNames(gained)}");
-        _reachable = reachable;
+        _loggedReachable = reachable;
     }
 
     private void OnQuorumDecided(QuorumDecided decided)
     {
-        if (decided.View.Id != _view)
+        if (decided.View.Id != _loggedView)
         {
-            _view = decided.View.Id;
+            _loggedView = decided.View.Id;
             var members = string.Join(", ", decided.View.Members.Select(member => GetName(member.Node)));
             log.Notice(
                 "view", $"view {decided.View.Id}: {members}; {GetName(decided.View.Coordinator)} coordinates",
                 new LogFact(LogEvent.ViewInstalled, ListNames(decided.View.Nodes)));
         }
 
-        if (decided.View.Level != _level)
+        if (decided.View.Level != _loggedLevel)
         {
-            _level = decided.View.Level;
-            log.Notice("view", $"the cluster is at protocol level {_level}");
+            _loggedLevel = decided.View.Level;
+            log.Notice("view", $"the cluster is at protocol level {_loggedLevel}");
         }
 
-        if (decided.Quorate == _quorate) return;
-        _quorate = decided.Quorate;
+        if (decided.Quorate == _loggedQuorate) return;
+        _loggedQuorate = decided.Quorate;
         log.Notice("quorum", decided.Quorate ? "this partition has quorum" : "this partition has no quorum");
     }
 

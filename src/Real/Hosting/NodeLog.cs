@@ -90,7 +90,7 @@ internal sealed class NodeLog : IDisposable
                 _dropped = 0;
             }
 
-            if (dropped > 0) Write(line with { Kind = "log", FormatText = $"{dropped} lines dropped", Fact = null });
+            if (dropped > 0) Write(line with { Kind = "log", Text = $"{dropped} lines dropped", Fact = null });
             Write(line);
         }
     }
@@ -123,7 +123,7 @@ internal sealed class NodeLog : IDisposable
     private byte[] FormatText(Line line)
     {
         var time = line.At.ToString("yyyy-MM-ddTHH:mm:ss.fffZ", CultureInfo.InvariantCulture);
-        var text = line.FormatText.ReplaceLineEndings(" ");
+        var text = line.Text.ReplaceLineEndings(" ");
         return Encoding.UTF8.GetBytes($"{time} {_node} {line.Level}: {line.Kind}: {text}\n");
     }
 
@@ -137,7 +137,7 @@ internal sealed class NodeLog : IDisposable
             json.WriteString("node", _node);
             json.WriteString("level", line.Level);
             json.WriteString("kind", line.Kind);
-            json.WriteString("text", line.FormatText);
+            json.WriteString("text", line.Text);
             line.Fact?.Write(json);
             json.WriteEndObject();
         }
@@ -146,5 +146,5 @@ internal sealed class NodeLog : IDisposable
         return bytes.ToArray();
     }
 
-    private readonly record struct Line(DateTimeOffset At, string Level, string Kind, string FormatText, LogFact? Fact);
+    private readonly record struct Line(DateTimeOffset At, string Level, string Kind, string Text, LogFact? Fact);
 }

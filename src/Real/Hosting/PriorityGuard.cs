@@ -71,13 +71,13 @@ internal sealed partial class PriorityGuard : IDisposable
         // These become the guard's standard input, output and error.
         int[] descriptors =
             [.. new SafeHandle[] { readEnd, memoryFile, devNull }.Select(ChildProcess.GetDescriptorNumber)];
-        var id = Spawn.StartDetached(launch with { Name = Name }, descriptors);
+        var processId = Spawn.StartDetached(launch with { Name = Name }, descriptors);
         readEnd.Dispose();
         // A negative id is the negated error number.
-        if (id < 0)
+        if (processId < 0)
         {
             writeEnd.Dispose();
-            throw new IOException(Marshal.GetPInvokeErrorMessage(-id));
+            throw new IOException(Marshal.GetPInvokeErrorMessage(-processId));
         }
 
         new Thread(AwaitExit) { Name = "priority child", IsBackground = true }.Start();
@@ -85,7 +85,7 @@ internal sealed partial class PriorityGuard : IDisposable
 
         void AwaitExit()
         {
-            var (collectedId, status) = ChildProcess.Reap(id);
+            var (collectedId, status) = ChildProcess.Reap(processId);
             if (collectedId > 0 && status != 0) onFailure(ChildProcess.ToExitCode(status));
         }
     }

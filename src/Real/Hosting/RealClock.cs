@@ -27,7 +27,7 @@ public sealed class RealClock : IClock
     private int _sweepThreshold = MinSweepThreshold;
 
     public RealClock()
-        : this(LeaseClock.OfMachine)
+        : this(LeaseClock.ForThisMachine)
     {
     }
 
@@ -69,10 +69,10 @@ public sealed class RealClock : IClock
     {
         if (Count >= _sweepThreshold) DropStale(host.Stack);
         var now = Now.Ticks;
-        while (!host.IsHalted && _timers.TryPeek(out var timer, out var at) && at.Due <= now)
+        while (!host.IsHalted && _timers.TryPeek(out var timer, out var schedule) && schedule.Due <= now)
         {
             _timers.Dequeue();
-            var lateness = new TimeSpan(now - at.Due);
+            var lateness = new TimeSpan(now - schedule.Due);
             if (lateness > WorstLateness) WorstLateness = lateness;
             host.OnAlarm(timer.Component, timer.Timer);
         }

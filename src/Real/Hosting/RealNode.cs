@@ -35,7 +35,7 @@ internal sealed record RealNodeOptions(string DataDirectory, EndPoints EndPoints
     public HostNames Hosts { get; init; } = new(dataDirectory: null);
 
     /// <summary>The clock for the node's timers and its network.</summary>
-    public TimeProvider Time { get; init; } = LeaseClock.OfMachine;
+    public TimeProvider Time { get; init; } = LeaseClock.ForThisMachine;
 
     /// <summary>The program of <see cref="DiskProcess"/>; null if this process uses shared disks itself.</summary>
     public string? DiskProgram { get; init; }
@@ -138,9 +138,9 @@ internal sealed class RealNode : IClusterFile, IDisposable
         // The files that are created below may need the reserved space if the disk is full.
         using var loan = Reserve.Lend();
         // The notes mark each child process, so that the next incarnation can kill the agents that are left running.
-        var notes = new ChildNotes(options.DataDirectory);
-        KilledLeftoverAgents = notes.KillLeftovers();
-        _children = new ChildRunner(options.AdoptsOrphans, notes);
+        var childNotes = new ChildNotes(options.DataDirectory);
+        KilledLeftoverAgents = childNotes.KillLeftovers();
+        _children = new ChildRunner(options.AdoptsOrphans, childNotes);
         _fenceRunner = new FenceRunner(self, configuration, _children, Pump.PostReply)
         {
             Folder = options.FenceAgentFolder, Disks = _sharedDisks,
@@ -162,7 +162,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
         };
         _bootNotes = OpenBootNotes(options, events);
         _host = CreateHost(options);
-        EndOnFailure();
+        SubscribeToFailures();
     }
 
     /// <summary>
@@ -392,12 +392,12 @@ internal sealed class RealNode : IClusterFile, IDisposable
         new(configuration, agents, Pump.PostReply)
         {
             OnAgentFinished = events is null ? null : events.OnAgentRan,
-            Processes = new ResourceProcesses(configuration, ended => Pump.PostCommand(ended)),
+            Processes = new ResourceWatcher(configuration, ended => Pump.PostCommand(ended)),
             OnRoleObserved = (resource, isPromoted) => Pump.PostCall(() => PublishRole(resource, isPromoted)),
         };
 
     /// <summary>Makes the node end when its store fails or its thread stops.</summary>
-    private void EndOnFailure()
+    private void SubscribeToFailures()
     {
         _disk.Failed += reason => End(NodeEndReason.Store, $"the store failed: {reason}");
         Pump.Ended += () =>
@@ -461,9 +461,10 @@ internal sealed class RealNode : IClusterFile, IDisposable
             .. configuration.Fencing.Select(_fenceRunner.WhyNotUsable).OfType<string>()];
 
     private CarrierWatch WatchCarrier(EndPoints endPoints) =>
-        new([.. OwnAddresses(endPoints)], isUp => Pump.PostCommand(new CarrierChanged(isUp)));
+        new([.. GetOwnAddresses(endPoints)], isUp => Pump.PostCommand(new CarrierChanged(isUp)));
 
-    private IEnumerable<IPAddress> OwnAddresses(EndPoints endPoints) => endPoints.Of(Self).Select(own => own.Address);
+    private IEnumerable<IPAddress> GetOwnAddresses(EndPoints endPoints) =>
+        endPoints.Of(Self).Select(own => own.Address);
 
     private void SwitchAddresses(NodeAddresses addresses, TimingOptions nextTiming)
     {
@@ -472,7 +473,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
         var slower = nextTiming.Token > Configuration.Timing.Token ? nextTiming : Configuration.Timing;
         Network.SwitchAddresses(addresses, slower.TakeUp, Pump.Poller);
         _endPoints = addresses.EndPoints;
-        if (_carrier.Addresses.SequenceEqual(OwnAddresses(addresses.EndPoints))) return;
+        if (_carrier.Addresses.SequenceEqual(GetOwnAddresses(addresses.EndPoints))) return;
         _carrier.Dispose();
         // A new watch assumes that the carrier is up, and reports only changes from there.
         Pump.PostCommand(new CarrierChanged(IsUp: true));
@@ -480,10 +481,10 @@ internal sealed class RealNode : IClusterFile, IDisposable
         _carrier.Start();
     }
 
-    private void End(NodeEndReason why, string reason)
+    private void End(NodeEndReason endReason, string message)
     {
         if (Interlocked.Exchange(ref _hasEnded, 1) != 0) return;
-        _host.Halt(reason);
-        Ended?.Invoke(why, reason);
+        _host.Halt(message);
+        Ended?.Invoke(endReason, message);
     }
 }

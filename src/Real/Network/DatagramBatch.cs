@@ -33,19 +33,20 @@ internal sealed unsafe partial class DatagramBatch(Socket socket, int maxCount, 
         if (Count == maxCount || bytes.Length > maxBytes - _usedBytes) return false;
         bytes.CopyTo(_bytes.AsSpan(_usedBytes));
         var slot = PrepareSlot(Count, _usedBytes, bytes.Length);
-        to.Buffer.Span[..to.Size].CopyTo(new Span<byte>(slot->Extra, Details.MaxExtra));
-        _headers[Count] = new Header(slot) { Name = slot->Extra, NameLength = to.Size };
+        to.Buffer.Span[..to.Size]
+            .CopyTo(new Span<byte>(slot->DestinationOrControl, Details.MaxDestinationOrControlBytes));
+        _headers[Count] = new Header(slot) { Name = slot->DestinationOrControl, NameLength = to.Size };
         Count++;
         _usedBytes += bytes.Length;
         return true;
     }
 
-    /// <summary>Sends the datagrams from <paramref name="first"/> on, until the kernel refuses one.</summary>
+    /// <summary>Sends the datagrams from <paramref name="firstIndex"/> on, until the kernel refuses one.</summary>
     /// <remarks>It never waits for buffer space, so that one congested network cannot delay other networks.</remarks>
     /// <returns>The number of datagrams sent, or the negated error number if none was.</returns>
-    public int Send(int first)
+    public int Send(int firstIndex)
     {
-        var sent = Send(socket.SafeHandle, _headers.AsSpan(first), Count - first, DoNotWait);
+        var sent = Send(socket.SafeHandle, _headers.AsSpan(firstIndex), Count - firstIndex, DoNotWait);
         return sent < 0 ? -Marshal.GetLastPInvokeError() : sent;
     }
 
@@ -77,8 +78,8 @@ internal sealed unsafe partial class DatagramBatch(Socket socket, int maxCount, 
             var slot = PrepareSlot(i, i * bytesPerDatagram, bytesPerDatagram);
             _headers[i] = new Header(slot)
             {
-                Name = slot->Source, NameLength = Details.MaxSource,
-                Control = slot->Extra, ControlLength = Details.MaxExtra,
+                Name = slot->Source, NameLength = Details.MaxSourceBytes,
+                Control = slot->DestinationOrControl, ControlLength = Details.MaxDestinationOrControlBytes,
             };
         }
 
@@ -90,7 +91,7 @@ internal sealed unsafe partial class DatagramBatch(Socket socket, int maxCount, 
     public ReadOnlySpan<byte> GetReceived(int index, out ReadOnlySpan<byte> control)
     {
         control = new ReadOnlySpan<byte>(_headers[index].Control, (int)_headers[index].ControlLength);
-        return new ReadOnlySpan<byte>(_slots[index].Bytes, _headers[index].GetReceived);
+        return new ReadOnlySpan<byte>(_slots[index].Bytes, _headers[index].ReceivedLength);
     }
 
     /// <summary>Returns the source address of a received datagram.</summary>
@@ -119,17 +120,17 @@ internal sealed unsafe partial class DatagramBatch(Socket socket, int maxCount, 
     /// <summary><c>struct iovec</c>, and behind it room for addresses and a control message.</summary>
     private struct Details
     {
-        public const int MaxExtra = 64;
-        public const int MaxSource = 32;
+        public const int MaxDestinationOrControlBytes = 64;
+        public const int MaxSourceBytes = 32;
 
         public byte* Bytes;
         public nint Length;
 
         /// <summary>The destination address when sending, and the control message when receiving.</summary>
-        public fixed byte Extra[MaxExtra];
+        public fixed byte DestinationOrControl[MaxDestinationOrControlBytes];
 
         /// <summary>The source address of a received datagram.</summary>
-        public fixed byte Source[MaxSource];
+        public fixed byte Source[MaxSourceBytes];
     }
 
     /// <summary>
@@ -144,6 +145,6 @@ internal sealed unsafe partial class DatagramBatch(Socket socket, int maxCount, 
         [FieldOffset(24)] private readonly nint _vectorCount = 1;
         [FieldOffset(32)] public byte* Control;
         [FieldOffset(40)] public nint ControlLength;
-        [FieldOffset(56)] public int GetReceived;
+        [FieldOffset(56)] public int ReceivedLength;
     }
 }

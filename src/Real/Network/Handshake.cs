@@ -72,12 +72,13 @@ internal sealed class Handshake(ClusterKey key, byte self, byte peer, byte[] own
     }
 
     /// <summary>
-    /// Writes a frame's header, followed by its MAC. <paramref name="bound"/> is the challenge, which the header
+    /// Writes a frame's header, followed by its MAC. <paramref name="challenge"/> is the challenge, which the header
     /// carries in its <c>Bound</c> field.
     /// </summary>
-    private void Write(Span<byte> frame, FrameKind kind, ReadOnlySpan<byte> bound, int keyIndex)
+    private void Write(Span<byte> frame, FrameKind kind, ReadOnlySpan<byte> challenge, int keyIndex)
     {
-        new FrameHeader(kind, self, peer, SupportsDigests | SupportsBundles).Write(frame, key.Id, ownSession, bound);
+        new FrameHeader(kind, self, peer, SupportsDigests | SupportsBundles)
+            .Write(frame, key.Id, ownSession, challenge);
         HMACSHA256.HashData(
             _macKeys[keyIndex], frame[..FrameHeader.Length], frame.Slice(FrameHeader.Length, MacLength));
     }

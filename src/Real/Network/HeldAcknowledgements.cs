@@ -34,11 +34,12 @@ internal sealed class HeldAcknowledgements(Action<NodeId, Acknowledge> send)
     }
 
     /// <summary>Returns the milliseconds until the held acknowledgements must be sent; -1 if none is held.</summary>
-    public int UntilDue(long now) => _peers.IsEmpty ? Timeout.Infinite : (int)Math.Max(0, _deadline - now);
+    public int GetMillisecondsUntilDue(long now) =>
+        _peers.IsEmpty ? Timeout.Infinite : (int)Math.Max(0, _deadline - now);
 
-    public void ReleaseDue(long now)
+    public void ReleaseIfDue(long now)
     {
-        if (UntilDue(now) == 0) ReleaseTo(_peers);
+        if (GetMillisecondsUntilDue(now) == 0) ReleaseTo(_peers);
     }
 
     /// <summary>

@@ -86,11 +86,11 @@ internal sealed class HostNames
     /// <returns>Whether an address has changed.</returns>
     public async Task<bool> RefreshAsync(ClusterConfiguration cluster, NodeId self, NodeSet reachable)
     {
-        var silent =
+        var namesOutOfContact =
             GetHostNames(cluster, cluster.AllNodes).Except(GetHostNames(cluster, reachable & cluster.AllNodes));
-        string[] own = [.. GetHostNames(cluster, NodeSet.Of(self))];
-        var peerLookup = LookUpAsync(silent.Except(own).Union(UnresolvedNames(cluster)));
-        var ownLookup = LookUpAsync(reachable.IsEmpty ? own : [], mustBeLocal: true);
+        string[] ownNames = [.. GetHostNames(cluster, NodeSet.Of(self))];
+        var peerLookup = LookUpAsync(namesOutOfContact.Except(ownNames).Union(UnresolvedNames(cluster)));
+        var ownLookup = LookUpAsync(reachable.IsEmpty ? ownNames : [], mustBeLocal: true);
         var changes = await Task.WhenAll(peerLookup, ownLookup).ConfigureAwait(false);
         return changes.Contains(true);
     }

@@ -51,10 +51,10 @@ internal sealed class NetworkPaths : IDisposable
     /// <returns>The number of paths on which the packets were queued.</returns>
     public int QueuePackets(NodeId to, int? network, ReadOnlySpan<byte> frames)
     {
-        var pathCount = AddToPaths(_current, to, network, frames);
-        pathCount += AddToPaths(_previous, to, network, frames);
+        var pathCount = QueueOnPaths(_current, to, network, frames);
+        pathCount += QueueOnPaths(_previous, to, network, frames);
         // A node outside the configuration has no current path, but may have an address in Outsiders.
-        return _nodes.Contains(to) ? pathCount : pathCount + AddForOutsider(to, frames);
+        return _nodes.Contains(to) ? pathCount : pathCount + QueueForOutsider(to, frames);
     }
 
     /// <summary>
@@ -145,19 +145,19 @@ internal sealed class NetworkPaths : IDisposable
     private static SocketAddress?[] Serialize(IReadOnlyList<IPEndPoint?> network) =>
         [.. network.Select(each => each?.Serialize())];
 
-    private static int AddToPaths(Path[] paths, NodeId to, int? network, ReadOnlySpan<byte> frames)
+    private static int QueueOnPaths(Path[] paths, NodeId to, int? network, ReadOnlySpan<byte> frames)
     {
         var pathCount = 0;
         for (var i = 0; i < paths.Length; i++)
         {
             var isSelected = network is null || network == i;
-            if (isSelected && paths[i].TryAdd(to, frames)) pathCount++;
+            if (isSelected && paths[i].TryQueue(to, frames)) pathCount++;
         }
 
         return pathCount;
     }
 
-    private int AddForOutsider(NodeId to, ReadOnlySpan<byte> frames)
+    private int QueueForOutsider(NodeId to, ReadOnlySpan<byte> frames)
     {
         var pathCount = 0;
         foreach (var (node, network, address) in Outsiders)
@@ -174,16 +174,16 @@ internal sealed class NetworkPaths : IDisposable
     /// <summary>Opens a socket at each of this node's next addresses at which it does not listen yet.</summary>
     private NodeAddresses Bind(EndPoints next)
     {
-        var own = next.Of(_self);
+        var ownEndPoints = next.Of(_self);
         var bound = new List<NodeSocket>();
         // An interface that is down may have no address. If the machine has at least one of the node's addresses, the
         // others may therefore be absent, and the node goes on with the networks that it has.
-        var mayBeAbsent = own.Length > 1 && own.Any(each => NodeSocket.IsLocal(each.Address));
+        var mayBeAbsent = ownEndPoints.Length > 1 && ownEndPoints.Any(each => NodeSocket.IsLocal(each.Address));
         Interlocked.Increment(ref _preparedChanges);
         var addresses = new NodeAddresses(next, bound, () => Interlocked.Decrement(ref _preparedChanges));
         try
         {
-            foreach (var each in own.Except(Sockets.Select(socket => socket.LocalEndPoint)))
+            foreach (var each in ownEndPoints.Except(Sockets.Select(socket => socket.LocalEndPoint)))
                 bound.Add(new NodeSocket(each, _onRefused, mayBeAbsent));
             return addresses;
         }
@@ -213,7 +213,7 @@ internal sealed class NetworkPaths : IDisposable
 
         public SocketAddress? AddressOf(NodeId node) => node.Index < To.Length ? To[node.Index] : null;
 
-        public bool TryAdd(NodeId node, ReadOnlySpan<byte> frames)
+        public bool TryQueue(NodeId node, ReadOnlySpan<byte> frames)
         {
             if (AddressOf(node) is not { } address) return false;
             From.Sender.Add(address, frames);

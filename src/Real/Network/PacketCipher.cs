@@ -58,15 +58,15 @@ internal sealed partial class PacketCipher : IDisposable
         ReadOnlySpan<byte> digest = default)
     {
         var nonce = BuildNonce(counter, digest, stackalloc byte[NonceLength]);
-        var cipher = sealedBytes[..plain.Length];
+        var ciphertext = sealedBytes[..plain.Length];
         var tag = sealedBytes.Slice(plain.Length, TagLength);
         if (_aesGcm is not null)
         {
-            _aesGcm.Encrypt(nonce, plain, cipher, tag, header);
+            _aesGcm.Encrypt(nonce, plain, ciphertext, tag, header);
             return;
         }
 
-        Transform(nonce, header, plain, cipher, encrypts: 1);
+        Transform(nonce, header, plain, ciphertext, encrypts: 1);
         Invariant.That(CipherFinal(_context, tag, out _) == Success);
         Invariant.That(CipherControl(_context, GetTag, TagLength, tag) == Success);
     }
@@ -80,11 +80,11 @@ internal sealed partial class PacketCipher : IDisposable
         var nonce = BuildNonce(counter, digest, stackalloc byte[NonceLength]);
         Span<byte> tag = stackalloc byte[TagLength];
         sealedBytes[^TagLength..].CopyTo(tag);
-        var cipher = sealedBytes[..^TagLength];
-        plain = plain[..cipher.Length];
+        var ciphertext = sealedBytes[..^TagLength];
+        plain = plain[..ciphertext.Length];
         if (_aesGcm is null)
         {
-            Transform(nonce, header, cipher, plain, encrypts: 0);
+            Transform(nonce, header, ciphertext, plain, encrypts: 0);
             var isAuthentic = CipherControl(_context, SetTag, TagLength, tag) == Success
                 && CipherFinal(_context, tag, out _) == Success;
             if (isAuthentic) return true;
@@ -94,7 +94,7 @@ internal sealed partial class PacketCipher : IDisposable
 
         try
         {
-            _aesGcm.Decrypt(nonce, cipher, tag, plain, header);
+            _aesGcm.Decrypt(nonce, ciphertext, tag, plain, header);
             return true;
         }
         catch (AuthenticationTagMismatchException)

@@ -34,37 +34,37 @@ internal sealed class PacketSender(Socket socket, Action<int> onRefused)
 
     public void Flush()
     {
-        var first = 0;
-        while (first < _batch.Count)
+        var firstUnsent = 0;
+        while (firstUnsent < _batch.Count)
         {
-            var sent = _batch.Send(first);
+            var sendResult = _batch.Send(firstUnsent);
             // The result is the number of datagrams sent, or a negated error number. Retry once after an interruption,
             // and after ECONNREFUSED, which is about an earlier packet, perhaps to another node.
-            if (-sent is ClosedPorts.ConnectionRefused or Libc.Interrupted) sent = _batch.Send(first);
-            if (_canSegment && PacketTrain.IsUnsupportedError(-sent))
+            if (-sendResult is ClosedPorts.ConnectionRefused or Libc.Interrupted) sendResult = _batch.Send(firstUnsent);
+            if (_canSegment && PacketTrain.IsUnsupportedError(-sendResult))
             {
                 // Segmentation does not work here. Turn it off for good, and send the rest as single packets.
                 _canSegment = false;
                 PacketTrain.Disable(socket);
-                for (; first < _batch.Count; first++) SendOneByOne(first);
+                for (; firstUnsent < _batch.Count; firstUnsent++) SendAsSinglePackets(firstUnsent);
             }
-            else if (sent <= 0)
+            else if (sendResult <= 0)
             {
                 // No route, a firewall or a full buffer: skip the datagram, which the protocols treat as packet loss.
-                var packetCount = (_batch.LengthOf(first) - 1) / FrameHeader.MaxFrame + 1;
+                var packetCount = (_batch.LengthOf(firstUnsent) - 1) / FrameHeader.MaxFrame + 1;
                 onRefused(packetCount);
-                first++;
+                firstUnsent++;
             }
             else
             {
-                first += sent;
+                firstUnsent += sendResult;
             }
         }
 
         _batch.Clear();
     }
 
-    private void SendOneByOne(int datagramIndex)
+    private void SendAsSinglePackets(int datagramIndex)
     {
         var length = _batch.LengthOf(datagramIndex);
         for (var offset = 0; offset < length; offset += FrameHeader.MaxFrame)

@@ -108,7 +108,7 @@ internal sealed class SecureChannel : IDisposable
     /// is set. Successive greetings use each key in turn.
     /// </summary>
     /// <returns>The peers that have not proved it.</returns>
-    public NodeSet AskForKey(bool isPrevious)
+    public NodeSet GreetPeersWithoutKeyProof(bool isPrevious)
     {
         // The former key is the last of the accepted keys, and the current key is the first.
         var keyIndex = isPrevious ? ^1 : 0;
@@ -181,19 +181,19 @@ internal sealed class SecureChannel : IDisposable
     public ReadOnlyMemory<byte>? Accept(ReadOnlySpan<byte> frame, out NodeId sender)
     {
         Counters.Received++;
-        var fault = HandlePacket(frame, out var claimed, out var message);
-        sender = claimed ?? default;
+        var fault = HandlePacket(frame, out var claimedSender, out var message);
+        sender = claimedSender ?? default;
         if (fault == FrameFault.None) return message;
-        Refuse(fault, claimed);
+        Refuse(fault, claimedSender);
         return null;
     }
 
     /// <summary>Counts and reports a dropped packet.</summary>
-    /// <param name="claimed">The node that the packet names as its sender.</param>
-    public void Refuse(FrameFault fault, NodeId? claimed)
+    /// <param name="claimedSender">The node that the packet names as its sender.</param>
+    public void Refuse(FrameFault fault, NodeId? claimedSender)
     {
         Counters.Count(fault);
-        Refused.Add(fault, claimed);
+        Refused.Add(fault, claimedSender);
     }
 
     public void Dispose()

@@ -101,7 +101,7 @@ internal sealed class UdpNetwork : INetwork, IBatchingPort, IDisposable
         }
     }
 
-    public int MillisecondsUntilFlush => _acknowledgements.UntilDue(NowMs);
+    public int MillisecondsUntilFlush => _acknowledgements.GetMillisecondsUntilDue(NowMs);
 
     internal RefusedPackets Refused => _channel.Refused;
 
@@ -155,7 +155,7 @@ internal sealed class UdpNetwork : INetwork, IBatchingPort, IDisposable
         {
             if (_isClosed) return;
             var now = NowMs;
-            _acknowledgements.ReleaseDue(now);
+            _acknowledgements.ReleaseIfDue(now);
             // A peer that gets a bundle now gets its acknowledgement early, because that costs no further packet.
             _acknowledgements.ReleaseTo(_bundles.Peers);
             _bundles.FlushAll();
@@ -187,7 +187,7 @@ internal sealed class UdpNetwork : INetwork, IBatchingPort, IDisposable
             NodeSet lacking;
             lock (_gate)
             {
-                lacking = _channel.AskForKey(isPrevious);
+                lacking = _channel.GreetPeersWithoutKeyProof(isPrevious);
                 _paths.Flush();
             }
 
@@ -301,7 +301,7 @@ internal sealed class UdpNetwork : INetwork, IBatchingPort, IDisposable
     }
 
     /// <summary>Reads the socket's ICMP "port unreachable" errors, and raises <see cref="ClosedPortFound"/>.</summary>
-    private void ReportClosed(NodeSocket socket)
+    private void ReportClosedPorts(NodeSocket socket)
     {
         var destination = new SocketAddress(socket.LocalEndPoint.AddressFamily);
         var closed = NodeSet.Empty;
@@ -332,7 +332,7 @@ internal sealed class UdpNetwork : INetwork, IBatchingPort, IDisposable
         {
             var count = batch.Receive();
             // A negative count means an ICMP error about a packet that was sent earlier. The socket remains usable.
-            if (count < 0) ReportClosed(socket);
+            if (count < 0) ReportClosedPorts(socket);
             for (var i = 0; i < count; i++)
                 if (HandleDatagram(socket, i))
                     delivered++;

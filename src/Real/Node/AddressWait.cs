@@ -47,12 +47,12 @@ internal sealed class AddressWait(NodeLog log, Task stopRequested)
         var found = NodeSet.Empty;
         if (!await WaitUntilAsync(FindAsync).ConfigureAwait(false)) return null;
         if (found.Count == 1) return found.Lowest;
-        throw new ConfigurationFault($"{options.ConfigPath}: {Identity.WhyUnknown(cluster, found)}");
+        throw new ConfigurationFault($"{options.ConfigPath}: {Identity.DescribeUnknownIdentity(cluster, found)}");
 
         async Task<string?> FindAsync()
         {
             found = await Identity.FindAsync(cluster, options.DataDirectory, resolved).ConfigureAwait(false);
-            return found.IsEmpty ? Identity.WhyUnknown(cluster, found) : null;
+            return found.IsEmpty ? Identity.DescribeUnknownIdentity(cluster, found) : null;
         }
     }
 

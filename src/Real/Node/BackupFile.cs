@@ -73,10 +73,10 @@ internal sealed record BackupFile(byte[] ClusterFile, IReadOnlyList<BackupPart> 
         if (!Directory.Exists(Path.GetDirectoryName(Path.GetFullPath(path))))
             throw new IOException("its folder does not exist");
         using var file = new MemoryStream();
-        var length = new byte[ClientFrames.HeaderLength];
-        System.Buffers.Binary.BinaryPrimitives.WriteInt32BigEndian(length, ClusterFile.Length);
+        var lengthHeader = new byte[ClientFrames.HeaderLength];
+        System.Buffers.Binary.BinaryPrimitives.WriteInt32BigEndian(lengthHeader, ClusterFile.Length);
         var format = BackupRestorer.HasAuditRecords(Parts) ? AuditedFormat : Format;
-        file.Write([.. format, .. length, .. ClusterFile]);
+        file.Write([.. format, .. lengthHeader, .. ClusterFile]);
         foreach (var part in Parts) file.Write(ClientFrames.Encode(part));
         file.Write(SHA256.HashData(file.GetBuffer().AsSpan(0, (int)file.Length)));
         DurableFile.Replace(path, file.GetBuffer().AsSpan(0, (int)file.Length));
@@ -88,7 +88,7 @@ internal sealed record BackupFile(byte[] ClusterFile, IReadOnlyList<BackupPart> 
     /// </summary>
     /// <returns>False if the directory has a store, and nothing was changed.</returns>
     public bool TryRestore(
-        BackupRestorer restoration, ClusterConfiguration cluster, NodeId self, string configPath, string dataDirectory)
+        BackupRestorer restorer, ClusterConfiguration cluster, NodeId self, string configPath, string dataDirectory)
     {
         using var data = new DataDirectory(dataDirectory);
         using var store = new RecordFiles(data.Location);
@@ -101,14 +101,14 @@ internal sealed record BackupFile(byte[] ClusterFile, IReadOnlyList<BackupPart> 
         if (!previous.SequenceEqual(ClusterFile)) DurableFile.Replace(configPath + ".before-restore", previous);
         // Install the backup's cluster file as a revision by the author "restore": first the file, then its record.
         var text = new ConfigurationChange(Date, "restore", ClusterFile).ToString();
-        var restored = new NextConfiguration(ClusterFile, new AgreedText(restoration.Revision, text));
+        var restored = new NextConfiguration(ClusterFile, new AgreedText(restorer.Revision, text));
         var files = new ConfigurationFiles(configPath, data.Location);
         files.Export(restored);
         files.Commit(restored.Agreed);
 
         // Write the records of the store.
         var writer = new WireWriter();
-        store.Append([.. restoration.CreateRecords(self, cluster).Select(record =>
+        store.Append([.. restorer.CreateRecords(self, cluster).Select(record =>
         {
             writer.Clear();
             Codec.Encode(record, writer);

@@ -43,25 +43,26 @@ internal sealed class ClusterFileExporter(string path, ConfigurationFiles files,
     /// <returns>False if the export must be retried. Only the first attempt logs its failure.</returns>
     private bool TryExport(NextConfiguration revision, byte[] previous, bool keepsEdit, bool isRetry)
     {
-        var number = revision.Agreed.Number;
+        var revisionNumber = revision.Agreed.Number;
         try
         {
             if (keepsEdit && files.IsExported(revision)) return true;
             // Keep the file if an operator has repaired or edited it since the node failed to replace it.
-            if (isRetry && files.IsRewritten(revision)) return true;
+            if (isRetry && files.WasChangedAfterFailedExport(revision)) return true;
             if (!isRetry && files.Compare(previous) == FileState.Outdated)
-                log.Warning("config", $"{path} is outdated, so revision {number} replaces it");
+                log.Warning("config", $"{path} is outdated, so revision {revisionNumber} replaces it");
 
             // Export returns null on success, and otherwise the reason for the failure.
-            if (files.Export(revision) is not { } why) return true;
+            if (files.Export(revision) is not { } failureReason) return true;
             if (!isRetry)
-                log.Error("config", $"{path} cannot be written, so this node keeps change {number} with its data, "
-                    + $"and runs by that until the file is edited: {why}");
+                log.Error(
+                    "config", $"{path} cannot be written, so this node keeps change {revisionNumber} with its data, "
+                    + $"and runs by that until the file is edited: {failureReason}");
             return false;
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
-            if (!isRetry) log.Warning("config", $"cannot write change {number} to {path} yet: {fault.Message}");
+            if (!isRetry) log.Warning("config", $"cannot write change {revisionNumber} to {path} yet: {fault.Message}");
             return false;
         }
     }

@@ -113,8 +113,8 @@ internal sealed class ClusterFilePort(
             if (reply is FileParsed { File: { } file } parsed)
             {
                 // Add what each fence device cuts (power, storage or network), as its agent's meta-data declare.
-                var scoped = await node.ApplyDeviceScopesAsync(file.Cluster).ConfigureAwait(false);
-                reply = parsed with { File = file with { Cluster = scoped } };
+                var withDeviceScopes = await node.ApplyDeviceScopesAsync(file.Cluster).ConfigureAwait(false);
+                reply = parsed with { File = file with { Cluster = withDeviceScopes } };
             }
         }
         catch (Exception fault)
@@ -130,17 +130,17 @@ internal sealed class ClusterFilePort(
     /// <returns>Null if the call has no reply, or the incarnation is ending.</returns>
     private async Task<Reply?> DispatchAsync(ConfigurationCall call)
     {
-        if (call is PrepareRevision { File.Cluster: var next })
-            await hosts.LookUpAsync(GetNewHostNames(next)).ConfigureAwait(false);
+        if (call is PrepareRevision { File.Cluster: var nextConfiguration })
+            await hosts.LookUpAsync(GetNewHostNames(nextConfiguration)).ConfigureAwait(false);
         return call switch
         {
             ReadStartFile => Pack(
                 call.Id, start.File, start.Settings, $"{Accounts.CurrentUserName}@{Environment.MachineName}"),
-            ParseFile parse => await ParseAsync(parse).ConfigureAwait(false),
-            ParseRevision parse => Parse(parse),
+            ParseFile parse => await ParseProposalAsync(parse).ConfigureAwait(false),
+            ParseRevision parse => ParseAgreedRevision(parse),
             EditFile edit => options.Edit?.Invoke(edit)
                 ?? throw new ConfigurationFault("this program cannot edit a cluster file; use 'ocf config apply'"),
-            MakeKey make => _keys.Make(make),
+            MakeKey make => _keys.GenerateKey(make),
             ReadRetiredKey retired => LoadRetiredKey(retired),
             ReachOutsiders outsiders => await ReachOutsidersAsync(outsiders).ConfigureAwait(false),
             TryFile trial => await TestFileAsync(trial).ConfigureAwait(false),
@@ -155,7 +155,7 @@ internal sealed class ClusterFilePort(
     {
         try
         {
-            Write(next);
+            CommitAndExport(next);
             IsUnwritten = false;
         }
         catch (Exception fault) when (mayWriteLater && fault is IOException or UnauthorizedAccessException)
@@ -166,10 +166,10 @@ internal sealed class ClusterFilePort(
     }
 
     /// <summary>Commits a revision to the data directory, and then exports it to the cluster file.</summary>
-    private void Write(NextConfiguration next)
+    private void CommitAndExport(NextConfiguration next)
     {
         // If the disk is nearly full, this frees reserved space for the duration of the writes.
-        using var loan = node.Reserve.LendForConfigurationFiles();
+        using var borrowedDiskSpace = node.Reserve.LendForConfigurationFiles();
         var wasCommitted = files.IsCommitted(next);
         if (!wasCommitted)
         {
@@ -254,11 +254,11 @@ internal sealed class ClusterFilePort(
         new[] { settings.KeyFile, settings.FormerKeyFile }.Except([""]);
 
     /// <summary>Compresses a parsed file into the text that the replicated state stores.</summary>
-    private static FileParsed Pack(long id, byte[] file, NodeSettings settings, string by)
+    private static FileParsed Pack(long id, byte[] file, NodeSettings settings, string author)
     {
         // Use ASCII only, because the text is split into parts by characters while their size limit is in bytes.
-        var ascii = string.Concat(by.Select(letter => letter is > ' ' and <= '~' ? letter : '_'));
-        var change = new ConfigurationChange(DateTimeOffset.UtcNow, ascii == "" ? "unknown" : ascii, file);
+        var asciiAuthor = string.Concat(author.Select(letter => letter is > ' ' and <= '~' ? letter : '_'));
+        var change = new ConfigurationChange(DateTimeOffset.UtcNow, asciiAuthor == "" ? "unknown" : asciiAuthor, file);
         return CreateParseReply(id, change, change.ToString(), settings);
     }
 
@@ -267,7 +267,7 @@ internal sealed class ClusterFilePort(
         stack.Components.OfType<ConfigurationChanges>().FirstOrDefault()?.HistoryAfter(_lastRecordedRevision) ?? [];
 
     /// <summary>Parses a proposed file. A new host name in it that does not resolve is an error.</summary>
-    private async Task<FileParsed> ParseAsync(ParseFile call)
+    private async Task<FileParsed> ParseProposalAsync(ParseFile call)
     {
         var file = call.Content.Bytes.ToArray();
         var reply = Pack(call.Id, file, parseFile(file, "the new configuration"), call.By);
@@ -279,7 +279,7 @@ internal sealed class ClusterFilePort(
         return errors.Length == 0 ? reply : new FileParsed(call.Id, File: null, errors);
     }
 
-    private FileParsed Parse(ParseRevision call)
+    private FileParsed ParseAgreedRevision(ParseRevision call)
     {
         var (number, text) = call.Revision;
         _highestParsedRevision = Math.Max(_highestParsedRevision, number);
@@ -502,7 +502,7 @@ internal sealed class ClusterFilePort(
     /// </summary>
     private void Persist(KeepEvidence call)
     {
-        using var loan = node.Reserve.LendForConfigurationFiles();
+        using var borrowedDiskSpace = node.Reserve.LendForConfigurationFiles();
         var copy = call.DropsRevision ? files.DropRevision(Running.File) : null;
         new RevisionFile(options.ConfigPath).Write(call.Evidence);
         if (copy is not null) log.Notice("config", $"that file is in {copy}");
@@ -525,7 +525,7 @@ internal sealed class ClusterFilePort(
         var addresses = node.Network.PrepareFor(hosts.EndPointsOf(next, node.Self));
         try
         {
-            using var loan = node.Reserve.LendForConfigurationFiles();
+            using var borrowedDiskSpace = node.Reserve.LendForConfigurationFiles();
             if (!mayWriteLater) hosts.Save(next);
             Persist(revision, mayWriteLater);
         }

@@ -17,7 +17,7 @@ namespace Ocf.Real;
 internal sealed class ConfigurationFiles(string clusterFile, string dataDirectory)
 {
     // Holds the last committed revision: its number, a space, and its text, which is the packed cluster file.
-    private readonly string _agreedPath = Path.Combine(dataDirectory, "agreed-configuration");
+    private readonly string _committedPath = Path.Combine(dataDirectory, "agreed-configuration");
 
     // The marker of a pending export. It exists while the cluster file still has to be replaced, and holds that file's
     // old content. Content that equals the marker's is "marked as outdated".
@@ -34,8 +34,8 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
     {
         get
         {
-            if (!File.Exists(_agreedPath)) return null;
-            var agreed = ReadAgreed();
+            if (!File.Exists(_committedPath)) return null;
+            var agreed = ReadCommitted();
             if (ConfigurationChange.Parse(agreed.Text) is not { } change) return null;
             return new NextConfiguration(change.File, agreed);
         }
@@ -51,7 +51,7 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
     /// </summary>
     public AgreedText FindRevision(ReadOnlySpan<byte> content)
     {
-        var stored = File.Exists(_agreedPath) ? ReadAgreed() : AgreedText.None;
+        var stored = File.Exists(_committedPath) ? ReadCommitted() : AgreedText.None;
         if (HasContent(stored, content)) return stored;
         // The copy beside the cluster file counts too, unless it is older than the data directory's revision.
         if (TryParse(_revisionCopy.Revision) is { } copy && copy.Number >= stored.Number && HasContent(copy, content))
@@ -99,13 +99,13 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
     /// <summary>Returns whether the given revision is the one stored in the data directory.</summary>
     public bool IsCommitted(NextConfiguration revision) =>
         // IsNew is not stored, so it is left out of the comparison.
-        File.Exists(_agreedPath) && TryRead(_agreedPath) == revision.Agreed with { IsNew = false };
+        File.Exists(_committedPath) && TryRead(_committedPath) == revision.Agreed with { IsNew = false };
 
     /// <summary>
     /// Whether an operator has repaired or edited the cluster file since the export of the revision failed. That is so
     /// if the export is still pending, but the file no longer has the content that was marked as outdated.
     /// </summary>
-    public bool IsRewritten(NextConfiguration revision) =>
+    public bool WasChangedAfterFailedExport(NextConfiguration revision) =>
         File.Exists(_outdatedPath)
         && Compare(revision.File) is (FileState.Same or FileState.Edited)
         && !IsMarkedOutdated(File.ReadAllBytes(clusterFile));
@@ -126,12 +126,13 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
     public string? SaveIfForked(ulong number, byte[] content)
     {
         const ulong maxSkippedRevisions = 20;
-        if (!File.Exists(_agreedPath) || TryRead(_agreedPath) is not { } last) return null;
+        if (!File.Exists(_committedPath) || TryRead(_committedPath) is not { } committed) return null;
         // A successor has a slightly higher number. A takeover or a recovery of the cluster skips many numbers.
-        var isSuccessor = last.Number < number && number - last.Number <= maxSkippedRevisions;
+        var isSuccessor = committed.Number < number && number - committed.Number <= maxSkippedRevisions;
         if (isSuccessor) return null;
-        if (ConfigurationChange.Parse(last.Text) is not { } lost || lost.File.SequenceEqual(content)) return null;
-        return SaveReplaced(lost.File);
+        if (ConfigurationChange.Parse(committed.Text) is not { } committedChange
+            || committedChange.File.SequenceEqual(content)) return null;
+        return SaveReplaced(committedChange.File);
     }
 
     /// <summary>
@@ -142,7 +143,7 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
     public string DropRevision(byte[] content)
     {
         var path = SaveReplaced(content);
-        DurableFile.Delete(_agreedPath);
+        DurableFile.Delete(_committedPath);
         Earlier.Clear();
         DurableFile.Delete(_outdatedPath);
         _revisionCopy.WriteRevision("");
@@ -156,7 +157,7 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
     public void Commit(AgreedText revision, byte[]? edited = null)
     {
         if (edited is not null) DurableFile.Replace(_outdatedPath, edited);
-        DurableFile.Replace(_agreedPath, System.Text.Encoding.UTF8.GetBytes(FormatRevision(revision)));
+        DurableFile.Replace(_committedPath, System.Text.Encoding.UTF8.GetBytes(FormatRevision(revision)));
     }
 
     /// <summary>Writes a committed revision to the cluster file.</summary>
@@ -204,8 +205,8 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
     private bool IsMarkedOutdated(ReadOnlySpan<byte> content) =>
         File.Exists(_outdatedPath) && content.SequenceEqual(File.ReadAllBytes(_outdatedPath));
 
-    private AgreedText ReadAgreed() => TryRead(_agreedPath) ?? throw new StoreFault(
-        $"{_agreedPath}: damaged; remove it, and this node asks the others for the configuration");
+    private AgreedText ReadCommitted() => TryRead(_committedPath) ?? throw new StoreFault(
+        $"{_committedPath}: damaged; remove it, and this node asks the others for the configuration");
 
     private string SaveReplaced(byte[] content)
     {

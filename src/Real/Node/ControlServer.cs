@@ -18,20 +18,20 @@ internal sealed class ControlServer : IDisposable
     /// The limit, for each access level, on clients that hold nothing (no lock or similar state). It exceeds the number
     /// of commands that can be waiting for an answer.
     /// </summary>
-    public const int MaxClients = 2 * OperatorCommand.MaxWaiting;
+    public const int MaxNonHoldingClients = 2 * OperatorCommand.MaxWaiting;
 
     /// <summary>
     /// The number of clients that each access level may have, including those that hold something. Only administrators
     /// may exceed it. A client that holds something is never evicted.
     /// </summary>
-    private const int MinClientSessions = 1024;
+    private const int GuaranteedClientsPerLevel = 1024;
 
     /// <summary>
     /// The total number of clients up to which further administrators are admitted. It is high because a .NET client
     /// opens a connection for each barrier at which it waits. Other users do not get this limit: with so many
     /// connections they could open a million calls, and stall the node by ending them all at once.
     /// </summary>
-    private const int MaxClientSessions = 16_384;
+    private const int MaxTotalClients = 16_384;
 
     /// <summary>
     /// How many refused clients can stay connected while they are sent the reason. Each uses a reserved descriptor.
@@ -42,7 +42,7 @@ internal sealed class ControlServer : IDisposable
     private const int MaxAnswerChecks = 20;
 
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan GroupInterval = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan GroupLookupInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan WarningInterval = TimeSpan.FromMinutes(1);
 
     private readonly string _path;
@@ -136,7 +136,7 @@ internal sealed class ControlServer : IDisposable
     /// <param name="sameAccessCount">How many clients have these rights.</param>
     /// <param name="freeSlots">How many more clients the node has room for.</param>
     internal static bool IsFull(ClientAccess? access, int sameAccessCount, long freeSlots) =>
-        sameAccessCount >= MinClientSessions && (freeSlots <= 0 || access != ClientAccess.Administer);
+        sameAccessCount >= GuaranteedClientsPerLevel && (freeSlots <= 0 || access != ClientAccess.Administer);
 
     private static UnixFileMode ModeFor(PeerAccess access)
     {
@@ -154,7 +154,8 @@ internal sealed class ControlServer : IDisposable
     {
         while (true)
         {
-            await Task.Delay(GroupInterval, _stopping.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.Delay(GroupLookupInterval, _stopping.Token)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (_stopping.IsCancellationRequested) return;
             if (_access is not { HasUnknownGroup: true } current) continue;
             var next = new PeerAccess(current.Options);
@@ -208,9 +209,9 @@ internal sealed class ControlServer : IDisposable
             return $"the node has {_sessions.Count} connections, and keeps the rest of its {DescriptorLimit.Current} "
                 + "descriptors for agents and fencing; close connections, or raise LimitNOFILE of its unit";
         var sameAccessCount = _sessions.Count(each => each.Access == session.Access);
-        var isFull = IsFull(session.Access, sameAccessCount, freeSlots: MaxClientSessions - _sessions.Count);
+        var isFull = IsFull(session.Access, sameAccessCount, freeSlots: MaxTotalClients - _sessions.Count);
         var nonHolders = _sessions.FindAll(each => each.Access == session.Access && !each.IsHolding);
-        if (isFull || nonHolders.Count >= MaxClients)
+        if (isFull || nonHolders.Count >= MaxNonHoldingClients)
         {
             if (nonHolders.Where(each => !each.IsBusy).MinBy(each => each.LastRequestAt) is not { } longestIdle)
                 return $"the node has {sameAccessCount} connections of clients with the same rights, and each "

@@ -20,7 +20,7 @@ internal static class Identity
         var search = FindAsync(configuration, dataDirectory, new HostNames(dataDirectory: null));
         var found = search.GetAwaiter().GetResult();
         if (found.Count == 1) return found.Lowest;
-        throw new ConfigurationFault($"{configPath}: {WhyUnknown(configuration, found)}");
+        throw new ConfigurationFault($"{configPath}: {DescribeUnknownIdentity(configuration, found)}");
     }
 
     /// <summary>
@@ -45,7 +45,7 @@ internal static class Identity
     }
 
     /// <summary>Returns the error text for a search that has found no node, or several.</summary>
-    public static string WhyUnknown(ClusterConfiguration configuration, NodeSet found) =>
+    public static string DescribeUnknownIdentity(ClusterConfiguration configuration, NodeSet found) =>
         $"cannot tell which node this machine is: it is called '{Environment.MachineName}' and has "
         + $"{(found.IsEmpty ? "none" : "several")} of the addresses of {string.Join(", ", configuration.Names)}; "
         + "say so with --node";

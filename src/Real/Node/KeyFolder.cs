@@ -10,7 +10,8 @@ namespace Ocf.Real;
 /// A rotation has these steps:
 /// <list type="number">
 /// <item><c>Inspect</c>: each node creates an ephemeral key pair, and returns its public key.</item>
-/// <item><see cref="Make"/>: one node generates the new key, and encrypts it for each of those public keys.</item>
+/// <item><see cref="GenerateKey"/>: one node generates the new key, and encrypts it for each of those public
+/// keys.</item>
 /// <item><c>Store</c>: each node decrypts the new key, and writes it to a file.</item>
 /// <item><c>Delete</c>: each node deletes the key files that it no longer uses.</item>
 /// </list>
@@ -32,7 +33,7 @@ internal sealed class KeyFolder(string clusterFile, string cluster)
         $"{cluster}.{revision}.{RandomNumberGenerator.GetHexString(8, lowercase: true)}.key");
 
     /// <summary>Generates a new secret, and encrypts it for each receiving node.</summary>
-    public KeyMade Make(MakeKey call)
+    public KeyMade GenerateKey(MakeKey call)
     {
         var secret = RandomNumberGenerator.GetBytes(ClusterKey.MinBytes);
         return new KeyMade(

@@ -21,8 +21,8 @@ internal sealed class MachineCheck(RealNode node, HostNames hosts)
         // A successful bind does not prove that an address exists: a node with several networks binds even a missing
         // address, because its interface may only be down. So warn about each added address that this machine lacks.
         var currentAddresses = current.Nodes[node.Self.Index].Addresses.SelectMany(hosts.AddressesOf);
-        var added = endPoints.Of(node.Self).ExceptBy(currentAddresses, each => each.Address);
-        var absentAddresses = added.Select(each => AddressWait.WhyAbsent(each)).OfType<string>();
+        var addedEndPoints = endPoints.Of(node.Self).ExceptBy(currentAddresses, each => each.Address);
+        var absentAddresses = addedEndPoints.Select(each => AddressWait.WhyAbsent(each)).OfType<string>();
         var unresolvedNames = newNames.Intersect(hosts.UnresolvedNames(next)).Select(HostNames.DescribeUnresolved);
         var warnings = absentAddresses.Concat(unresolvedNames);
 

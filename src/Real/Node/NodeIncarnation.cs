@@ -26,8 +26,8 @@ internal readonly record struct IncarnationEnd(int Code, NextConfiguration? Next
 
 /// <summary>
 /// Runs one incarnation of this process's node. It opens the data directory, builds the node with its control socket
-/// and its <see cref="ClusterFilePort"/>, which reads and writes the cluster file for the node. It then starts the node,
-/// and waits until the node leaves, fails or must restart.
+/// and its <see cref="ClusterFilePort"/>, which reads and writes the cluster file for the node. It then starts the
+/// node, and waits until the node leaves, fails or must restart.
 /// </summary>
 internal sealed class NodeIncarnation(
     NodeProcessOptions options, Func<byte[], string, NodeSettings> parseFile, Stream logStream, StopSignals signals)
@@ -67,99 +67,106 @@ internal sealed class NodeIncarnation(
     /// <returns>The default value, with exit code 0, if the process is stopped while it waits for an address.</returns>
     /// <param name="file">The content of the cluster file.</param>
     /// <param name="settings">The parsed content of the file.</param>
-    /// <param name="agreed">
+    /// <param name="revision">
     /// The revision that the file comes from, or null to determine it from the stored files.
     /// </param>
-    public async Task<IncarnationEnd> RunAsync(byte[] file, NodeSettings settings, AgreedText? agreed, AddressWait wait)
+    public async Task<IncarnationEnd> RunAsync(
+        byte[] file, NodeSettings settings, AgreedText? revision, AddressWait addressWaiter)
     {
         var configuration = settings.Cluster ?? throw new ArgumentException("a file with errors", nameof(settings));
-        if (await wait.IdentifyAsync(configuration, options).ConfigureAwait(false) is not { } self) return default;
+        if (await addressWaiter.IdentifyAsync(configuration, options).ConfigureAwait(false) is not { } self)
+            return default;
         var name = configuration.NameOf(self);
-        var data =
+        var dataDirectory =
             DataDirectory.LockUntilExit(options.DataDirectory ?? DataDirectory.DefaultPathOf(configuration.Name, name));
-        var files = new ConfigurationFiles(options.ConfigPath, data.Location);
+        var files = new ConfigurationFiles(options.ConfigPath, dataDirectory.Location);
         // If the file on disk is outdated, end before the node starts, and have the caller run the committed revision.
-        if (agreed is null && files.FindReplacementFor(file) is { } replacement)
+        if (revision is null && files.FindReplacementFor(file) is { } replacement)
             return new IncarnationEnd(Code: 0, replacement);
         var key = options.LoadKey(settings, configuration);
-        configuration = configuration with { Agreed = agreed ?? DetermineRevision(file, files) };
+        configuration = configuration with { Agreed = revision ?? DetermineRevision(file, files) };
         // Mark the fence devices that cut only storage, and so need unfencing. Each device's agent declares that, and
         // UnfencingAgents remembers on disk what the agents have declared before.
-        var unfencing = new UnfencingAgents(data.Location);
+        var unfencing = new UnfencingAgents(dataDirectory.Location);
         using (var devices = new FenceBench(configuration, options.FenceAgentFolder))
-            configuration = await devices.ScopeAsync(unfencing.Read()).ConfigureAwait(false);
+            configuration = await devices.ApplyDeviceScopesAsync(unfencing.Read()).ConfigureAwait(false);
 
         // Build the node, once this machine has the node's network address.
         using var log = new NodeLog(logStream, options.LogFormat, name);
         var events = new NodeEvents(configuration, log);
-        var hosts = new HostNames(data.Location);
-        var addressWait = wait.WaitUntilAsync(() => AddressWait.WhyAbsentAsync(hosts, configuration, self));
-        var hasAddress = await addressWait.ConfigureAwait(false);
+        var hostNames = new HostNames(dataDirectory.Location);
+        var addressTask =
+            addressWaiter.WaitUntilAsync(() => AddressWait.WhyAbsentAsync(hostNames, configuration, self));
+        var hasAddress = await addressTask.ConfigureAwait(false);
         if (!hasAddress) return default;
         var nodeOptions =
-            CreateNodeOptions(name, data, hosts.EndPointsOf(configuration, self), key) with { Hosts = hosts };
+            CreateNodeOptions(name, dataDirectory, hostNames.EndPointsOf(configuration, self), key) with { Hosts =
+                hostNames };
         using var node = new RealNode(configuration, self, nodeOptions, events);
         LogStart(node, log);
         await node.CheckAgentsAsync().ConfigureAwait(false);
 
         // Connect the node to its cluster file and its control socket.
-        var port = new ClusterFilePort(options, parseFile, node, files, hosts, log, (file, settings));
-        node.ClusterFile = port;
-        var commands = new ControlCommands(node, events, () => port.ReportedConfiguration, ParseChange);
+        var clusterFile = new ClusterFilePort(options, parseFile, node, files, hostNames, log, (file, settings));
+        node.ClusterFile = clusterFile;
+        var commands = new ControlCommands(node, events, () => clusterFile.ReportedConfiguration, ParseChange);
         node.Clients.WriteCib = options.WriteCib;
         node.Clients.WriteConfiguredCib = options.WriteConfiguredCib;
         using var control = new ControlServer(
             nodeOptions.Socket, node, commands, CreateAccessRules(settings.Access, log),
             why => log.Warning("clients", why));
-        SubscribeToEvents(node, events, port, log);
-        WatchFenceAgents(node, port, unfencing, log);
-        port.Installed += access =>
+        SubscribeToEvents(node, events, clusterFile, log);
+        WatchFenceAgents(node, clusterFile, unfencing, log);
+        clusterFile.Installed += access =>
         {
             if (control.ApplyAccess(CreateAccessRules(access, log)) is { } why) log.Error("config", why);
         };
         // The revision that the previous incarnation handed over may not be on disk yet, so write it now. An empty Text
         // means that the file was edited by hand, and so is not a revision.
-        if (agreed is { Text: not "" })
+        if (revision is { Text: not "" })
         {
-            port.Persist(new NextConfiguration(file, agreed), PreviousEnd.IsUnwritten);
+            clusterFile.Persist(new NextConfiguration(file, revision), PreviousEnd.IsUnwritten);
             // Members apply a revision one after the other, so do not log that their configurations differ for a while.
             events.ExpectDifferences();
         }
 
-        StartNode(node, port, configuration, data, log);
+        StartNode(node, clusterFile, configuration, dataDirectory, log);
         var incarnationEnd = await _ended.Task.ConfigureAwait(false);
         signals.SetHandler(handler: null);
-        var end = await StopFilesAsync(incarnationEnd, port, log).ConfigureAwait(false);
+        var end = await FinishFileWritesAsync(incarnationEnd, clusterFile, log).ConfigureAwait(false);
         if (_departure is { } departure) await FinishLeavingAsync(departure, node, control).ConfigureAwait(false);
         return end with { AwaitedReserve = _departure is { AwaitsSpace: true } ? node.Reserve : null };
     }
 
     /// <summary>Starts the node and its background checks, and reports to the log and systemd that it runs.</summary>
     private void StartNode(
-        RealNode node, ClusterFilePort port, ClusterConfiguration configuration, DataDirectory data, NodeLog log)
+        RealNode node, ClusterFilePort clusterFile, ClusterConfiguration configuration, DataDirectory dataDirectory,
+        NodeLog log)
     {
         node.Start();
-        _ = port.FollowHostNamesAsync();
-        _ = Task.Run(port.WatchFileAsync);
+        _ = clusterFile.FollowHostNamesAsync();
+        _ = Task.Run(clusterFile.WatchFileAsync);
         signals.SetHandler(count => OnStopSignal(count, log, node));
         var name = configuration.NameOf(node.Self);
         var ownAddresses = string.Join(" and ", configuration.Nodes[node.Self.Index].Addresses);
-        log.Notice("start", $"node {name} of cluster {configuration.Name} at {ownAddresses}, data in {data.Location}");
+        log.Notice("start",
+            $"node {name} of cluster {configuration.Name} at {ownAddresses}, data in {dataDirectory.Location}");
         SystemdNotifier.NotifyReady($"node {name} of cluster {configuration.Name}");
-        ReportFaults(node, log);
+        LogAgentProblems(node, log);
     }
 
     /// <summary>
     /// Waits for pending file writes, and returns how the incarnation ends. If a write hangs, the process exits instead
     /// of restarting the node, because that write could land in the next incarnation's files.
     /// </summary>
-    private async Task<IncarnationEnd> StopFilesAsync(IncarnationEnd? end, ClusterFilePort port, NodeLog log)
+    private async Task<IncarnationEnd> FinishFileWritesAsync(
+        IncarnationEnd? end, ClusterFilePort clusterFile, NodeLog log)
     {
-        var stopped = port.StopAsync();
+        var stopped = clusterFile.StopAsync();
         await stopped.WaitAsync(WriteTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (stopped.IsCompleted)
             return end ?? new IncarnationEnd(
-                Code: 0, port.Running, _incarnationKnownToPeers) { IsUnwritten = port.IsUnwritten };
+                Code: 0, clusterFile.Running, _incarnationKnownToPeers) { IsUnwritten = clusterFile.IsUnwritten };
         log.Error("end", $"{options.ConfigPath} or its key has not answered within {WriteTimeout.TotalSeconds} s");
         // Keep the exit code if the process was to end anyway.
         if (end is { Next: null } exit) return exit;
@@ -172,15 +179,16 @@ internal sealed class NodeIncarnation(
     /// </summary>
     private AgreedText DetermineRevision(byte[] file, ConfigurationFiles files)
     {
-        var agreed = files.FindRevision(file);
-        var wasEdited = agreed is { Number: > 0, Text: "" };
-        if (!wasEdited || files.Committed is not { } committed) return agreed;
-        if (parseFile(committed.File, options.ConfigPath).Cluster is not { } cluster) return agreed;
-        return agreed with { VotesBeforeEdit = VoteChange.HashOf(cluster) };
+        var revision = files.FindRevision(file);
+        var wasEdited = revision is { Number: > 0, Text: "" };
+        if (!wasEdited || files.Committed is not { } committed) return revision;
+        if (parseFile(committed.File, options.ConfigPath).Cluster is not { } cluster) return revision;
+        return revision with { VotesBeforeEdit = VoteChange.HashOf(cluster) };
     }
 
-    private RealNodeOptions CreateNodeOptions(string name, DataDirectory data, EndPoints endPoints, ClusterKey key) =>
-        new(data.Location, endPoints, key)
+    private RealNodeOptions CreateNodeOptions(
+        string name, DataDirectory dataDirectory, EndPoints endPoints, ClusterKey key) =>
+        new(dataDirectory.Location, endPoints, key)
         {
             Socket = options.ControlSocket ?? Path.Combine(ClientFrames.SocketFolder, name + ".sock"),
             AgentRoot = options.AgentRoot,
@@ -212,7 +220,7 @@ internal sealed class NodeIncarnation(
     /// Subscribes to the events that end this incarnation. It also tells the node how to date a revision, starts
     /// watching the secret files, and checks the agents after each new revision.
     /// </summary>
-    private void SubscribeToEvents(RealNode node, NodeEvents events, ClusterFilePort port, NodeLog log)
+    private void SubscribeToEvents(RealNode node, NodeEvents events, ClusterFilePort clusterFile, NodeLog log)
     {
         events.Left += departure =>
         {
@@ -233,12 +241,12 @@ internal sealed class NodeIncarnation(
             ? (at.ToUnixTimeSeconds(), by)
             : (Math.Max(0, editedAt), "");
         _ = Task.Run(() => WatchSecretsAsync(node, log));
-        port.Installed += _ => ReportFaults(node, log);
-        port.RestartRequested += next => _ended.TrySetResult(new IncarnationEnd(Code: 0, next));
+        clusterFile.Installed += _ => LogAgentProblems(node, log);
+        clusterFile.RestartRequested += next => _ended.TrySetResult(new IncarnationEnd(Code: 0, next));
         node.Ended += (why, reason) =>
         {
             log.Error("end", reason);
-            End(why == NodeEndReason.Bug ? NodeExitCode.Bug : NodeExitCode.Store);
+            EndProcess(why == NodeEndReason.Bug ? NodeExitCode.Bug : NodeExitCode.Store);
         };
     }
 
@@ -246,15 +254,15 @@ internal sealed class NodeIncarnation(
     /// Saves which fence agents need unfencing, now and after each revision. It also keeps asking the agents, and
     /// restarts the node if one turns out to need unfencing after all.
     /// </summary>
-    private void WatchFenceAgents(RealNode node, ClusterFilePort port, UnfencingAgents unfencing, NodeLog log)
+    private void WatchFenceAgents(RealNode node, ClusterFilePort clusterFile, UnfencingAgents unfencing, NodeLog log)
     {
         SaveUnfencingAgents(node.Configuration);
-        port.Installed += _ => SaveUnfencingAgents(port.Cluster);
+        clusterFile.Installed += _ => SaveUnfencingAgents(clusterFile.Cluster);
         _ = Task.Run(async () =>
         {
             for (var retries = 0L; ; retries++)
             {
-                var pause = Task.Delay(AgentScopes.GetRetryDelay(port.Cluster, retries));
+                var pause = Task.Delay(AgentScopes.GetRetryDelay(clusterFile.Cluster, retries));
                 if (await Task.WhenAny(_ended.Task, pause).ConfigureAwait(false) != pause) return;
                 if (await node.FindMisclassifiedDeviceAsync().ConfigureAwait(false) is not { } device) continue;
                 log.Notice("agents", $"the agent of {device.Id} now asks for unfencing, so this node starts again");
@@ -269,7 +277,7 @@ internal sealed class NodeIncarnation(
         }
     }
 
-    private void ReportFaults(RealNode node, NodeLog log)
+    private void LogAgentProblems(RealNode node, NodeLog log)
     {
         foreach (var missing in node.MissingAgents) log.Error("agents", missing);
         _ = Task.Run(() => CheckParametersAsync(node, log));
@@ -316,7 +324,7 @@ internal sealed class NodeIncarnation(
     private ClusterConfiguration? ParseChange(string text) =>
         ConfigurationChange.Parse(text) is { } change ? parseFile(change.File, "").Cluster : null;
 
-    private void End(int code) => _ended.TrySetResult(new IncarnationEnd(code, Next: null));
+    private void EndProcess(int code) => _ended.TrySetResult(new IncarnationEnd(code, Next: null));
 
     /// <summary>The first signal starts a clean stop, and a further one ends the node at once.</summary>
     private void OnStopSignal(int count, NodeLog log, RealNode node)
@@ -337,7 +345,7 @@ internal sealed class NodeIncarnation(
             _ =>
             {
                 log.Error("stop", $"could not leave within {options.StopTimeout.TotalSeconds} s");
-                End(NodeExitCode.NotLeft);
+                EndProcess(NodeExitCode.NotLeft);
             },
             TaskScheduler.Default);
     }
@@ -345,6 +353,6 @@ internal sealed class NodeIncarnation(
     private void StopImmediately(NodeLog log)
     {
         log.Error("stop", "asked to stop again: ending at once; the others will fence this node");
-        End(NodeExitCode.NotLeft);
+        EndProcess(NodeExitCode.NotLeft);
     }
 }

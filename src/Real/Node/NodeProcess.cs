@@ -22,7 +22,7 @@ public static class NodeProcess
     public static async Task<int> RunAsync(
         NodeProcessOptions options, Func<byte[], string, NodeSettings> read, Stream log)
     {
-        Scheduling.Disabled = !options.Realtime;
+        Scheduling.IsRealtimeDisabled = !options.Realtime;
         options = options.WithFullPaths();
         using var startupLog = new NodeLog(log, options.LogFormat, options.Node ?? "-");
         if (Processors.UnsupportedReason is { } refusal)
@@ -58,11 +58,11 @@ public static class NodeProcess
         // The cluster file for the next incarnation, and its revision. The revision is null at first, so that the first
         // incarnation determines it from the data directory.
         var file = ReadFile(options.ConfigPath);
-        AgreedText? agreed = null;
+        AgreedText? revision = null;
         // The previous cluster file, to go back to if the node cannot start with the new one; null if there is none.
         byte[]? fallbackFile = null;
         // How the previous incarnation ended, and whether any incarnation has started its node.
-        var end = default(IncarnationEnd);
+        var lastEnd = default(IncarnationEnd);
         var hasRun = false;
         while (true)
         {
@@ -70,36 +70,37 @@ public static class NodeProcess
             LogRemarks(settings.Remarks, startupLog);
             if (settings.Cluster is null) return NodeExitCode.BadConfiguration;
             var incarnation =
-                new NodeIncarnation(options, parseFile, log, signals) { PreviousEnd = end, Guard = guard };
+                new NodeIncarnation(options, parseFile, log, signals) { PreviousEnd = lastEnd, Guard = guard };
             // An incarnation normally waits for an address that the machine does not have yet. A node that has run must
             // not wait for a changed address, because its resources are still running. It fails at once instead, and
             // the catch below goes back to the previous file.
-            var hasFallback = hasRun && fallbackFile is not null
+            var canFallBackToOldAddresses = hasRun && fallbackFile is not null
                 && !HaveSameAddresses(parseFile(fallbackFile, options.ConfigPath), settings);
-            var wait = new AddressWait(startupLog, signals.StopRequested) { HasFallback = hasFallback };
+            var addressWait =
+                new AddressWait(startupLog, signals.StopRequested) { HasFallback = canFallBackToOldAddresses };
             try
             {
-                end = await incarnation.RunAsync(file, settings, agreed, wait).ConfigureAwait(false);
+                lastEnd = await incarnation.RunAsync(file, settings, revision, addressWait).ConfigureAwait(false);
                 hasRun |= incarnation.HasStarted;
-                if (end.Next is not { } next) return end.Code;
+                if (lastEnd.Next is not { } next) return lastEnd.Code;
                 // A node that left because its disk was full restarts only when there is space again.
-                if (end.AwaitedReserve is { } reserve
+                if (lastEnd.AwaitedReserve is { } reserve
                     && !await AwaitSpaceAsync(reserve, signals.StopRequested, startupLog))
                     return NodeExitCode.Left;
                 file = next.File;
-                agreed = next.Agreed;
+                revision = next.Agreed;
                 fallbackFile = next.Fallback;
             }
-            catch (ConfigurationFault fault) when (fallbackFile is not null && agreed is not null)
+            catch (ConfigurationFault fault) when (fallbackFile is not null && revision is not null)
             {
                 // Go back to the previous file. The resources still run, so a node that exited here would be
                 // fenced, and the same could happen to every node.
                 startupLog.Error(
-                    "config", $"this node cannot run change {agreed.Number} of the configuration, and " +
+                    "config", $"this node cannot run change {revision.Number} of the configuration, and " +
                     $"goes on with the last one: {fault.Message}");
                 file = fallbackFile;
                 // Keep the revision's number but clear its text: the node knows the revision, but runs another file.
-                agreed = agreed with { Text = "" };
+                revision = revision with { Text = "" };
                 fallbackFile = null;
             }
         }

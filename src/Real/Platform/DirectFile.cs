@@ -56,7 +56,7 @@ internal sealed class DirectFile(string path) : ISharedDisk
 
     public long Open()
     {
-        var identity = Libc.IdentityOf(path);
+        var identity = Libc.GetIdentity(path);
         if (identity is null || identity != _identity) Dispose();
         _file ??= OpenHandle();
         _identity = identity;

@@ -160,7 +160,7 @@ internal static class DurableFile
     private static void CopyOwner(string from, int descriptor)
     {
         const uint unchanged = uint.MaxValue;
-        if (Libc.OwnerOf(from) is var (user, group) && Libc.SetOwner(descriptor, user, group) < 0)
+        if (Libc.GetOwner(from) is var (user, group) && Libc.SetOwner(descriptor, user, group) < 0)
             _ = Libc.SetOwner(descriptor, unchanged, group);
     }
 

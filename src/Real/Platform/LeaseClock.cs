@@ -23,7 +23,7 @@ internal sealed partial class LeaseClock(Func<int, long> read) : TimeProvider
 
     private long _suspendedNanoseconds;
 
-    public static TimeProvider OfMachine { get; } = OperatingSystem.IsLinux() ? new LeaseClock(Read) : System;
+    public static TimeProvider ForThisMachine { get; } = OperatingSystem.IsLinux() ? new LeaseClock(Read) : System;
 
     public override long TimestampFrequency => 1_000_000_000;
 
@@ -85,7 +85,7 @@ internal sealed partial class LeaseClock(Func<int, long> read) : TimeProvider
         {
             _clock = clock;
             _callback = callback;
-            _timer = System.CreateTimer(Check, state, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+            _timer = System.CreateTimer(OnStepElapsed, state, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         }
 
         public bool Change(TimeSpan dueTime, TimeSpan period)
@@ -109,7 +109,7 @@ internal sealed partial class LeaseClock(Func<int, long> read) : TimeProvider
             return ValueTask.CompletedTask;
         }
 
-        private void Check(object? state)
+        private void OnStepElapsed(object? state)
         {
             lock (_lock)
             {

@@ -85,7 +85,7 @@ internal static partial class Libc
     }
 
     /// <summary>Returns a file's owner and group, or null if they cannot be read.</summary>
-    public static (uint User, uint Group)? OwnerOf(string path)
+    public static (uint User, uint Group)? GetOwner(string path)
     {
         Span<uint> status = stackalloc uint[StatxWords];
         return TryReadStatus(path, status) ? (status[UserWord], status[GroupWord]) : null;
@@ -95,7 +95,7 @@ internal static partial class Libc
     /// Returns the device and inode, which distinguish a file from one that replaced it. Null if the file does not
     /// exist.
     /// </summary>
-    public static (ulong Device, ulong Inode)? IdentityOf(string path)
+    public static (ulong Device, ulong Inode)? GetIdentity(string path)
     {
         Span<uint> status = stackalloc uint[StatxWords];
         var wide = MemoryMarshal.Cast<uint, ulong>(status);
@@ -106,7 +106,7 @@ internal static partial class Libc
     /// Returns a file's creation time, which a copy does not preserve, or zero if the file system does not report it.
     /// The upper 32 bits hold the seconds, and the lower 32 bits the nanoseconds.
     /// </summary>
-    public static ulong BirthOf(string path)
+    public static ulong GetBirthTime(string path)
     {
         const uint hasBirthTime = 0x800; // STATX_BTIME
         Span<uint> status = stackalloc uint[StatxWords];
@@ -125,7 +125,7 @@ internal static partial class Libc
     /// <summary>
     /// Returns the bytes allocated to a file, including those beyond its end, or zero if the file does not exist.
     /// </summary>
-    public static long AllocatedBytesOf(string path)
+    public static long GetAllocatedBytes(string path)
     {
         const int blockBytes = 512;
         Span<uint> status = stackalloc uint[StatxWords];
@@ -214,7 +214,7 @@ internal static partial class Libc
     public static partial nint FindUser(string name);
 
     /// <summary>The id of a dead child that has not been collected yet, without collecting it; zero for none.</summary>
-    public static int PeekDead()
+    public static int PeekDeadChild()
     {
         const int all = 0; // P_ALL
         const int exited = 4; // WEXITED

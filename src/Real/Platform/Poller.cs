@@ -20,9 +20,9 @@ internal sealed partial class Poller : IDisposable
     /// </summary>
     public const int MaxReady = 64;
 
-    private const int Add = 1; // EPOLL_CTL_ADD
-    private const int Remove = 2; // EPOLL_CTL_DEL
-    private const int Change = 3; // EPOLL_CTL_MOD
+    private const int EpollAdd = 1; // EPOLL_CTL_ADD
+    private const int EpollDelete = 2; // EPOLL_CTL_DEL
+    private const int EpollModify = 3; // EPOLL_CTL_MOD
     private const int OneShot = 1 << 30; // EPOLLONESHOT
     private const int EdgeTriggered = 1 << 31; // EPOLLET
 
@@ -35,8 +35,8 @@ internal sealed partial class Poller : IDisposable
     /// </summary>
     private static readonly int EventLength = RuntimeInformation.ProcessArchitecture == Architecture.X64 ? 12 : 16;
 
-    private readonly SafeFileHandle _poll = ToHandle(CreateEpoll(Libc.CloseOnExec));
-    private readonly SafeFileHandle _wake = ToHandle(CreateEventFd(0, Libc.CloseOnExec | Libc.NonBlocking));
+    private readonly SafeFileHandle _epoll = ToHandle(CreateEpoll(Libc.CloseOnExec));
+    private readonly SafeFileHandle _wakeEventFd = ToHandle(CreateEventFd(0, Libc.CloseOnExec | Libc.NonBlocking));
     private readonly ConcurrentDictionary<long, Action<int>> _watchers = new();
     private readonly byte[] _events = new byte[MaxReady * EventLength];
     private Action? _servePriority;
@@ -46,7 +46,7 @@ internal sealed partial class Poller : IDisposable
     private int _readyCount = -1;
 
     // The eventfd is edge-triggered and every write is an edge, so it never has to be read.
-    public Poller() => Control(Add, _wake, Libc.Readable | EdgeTriggered, WakeId);
+    public Poller() => Control(EpollAdd, _wakeEventFd, Libc.Readable | EdgeTriggered, WakeId);
 
     /// <summary>
     /// Registers the priority socket, which is served before all others in every turn in which it is readable.
@@ -55,13 +55,13 @@ internal sealed partial class Poller : IDisposable
     {
         var previous = Interlocked.Exchange(ref _servePriority, read);
         Invariant.That(previous is null);
-        Control(Add, socket, Libc.Readable, PriorityId);
+        Control(EpollAdd, socket, Libc.Readable, PriorityId);
     }
 
     /// <summary>
     /// Registers another socket that triggers the priority socket's callback. It stays registered until it is closed.
     /// </summary>
-    public void AddPrioritySocket(SafeHandle socket) => Control(Add, socket, Libc.Readable, PriorityId);
+    public void AddPrioritySocket(SafeHandle socket) => Control(EpollAdd, socket, Libc.Readable, PriorityId);
 
     /// <summary>
     /// Registers a socket, at first with no events to wait for (see <see cref="Arm"/>). The callback
@@ -71,7 +71,7 @@ internal sealed partial class Poller : IDisposable
     public long Watch(SafeHandle socket, Action<int> serve)
     {
         var id = Interlocked.Increment(ref _lastId);
-        Control(Add, socket, OneShot, id);
+        Control(EpollAdd, socket, OneShot, id);
         _watchers[id] = serve;
         return id;
     }
@@ -81,13 +81,13 @@ internal sealed partial class Poller : IDisposable
     /// are registered as one-shot, which keeps a hang-up from being reported in every turn.
     /// </summary>
     public void Arm(SafeHandle socket, long id, int events) =>
-        Control(Change, socket, events == 0 ? OneShot : events, id);
+        Control(EpollModify, socket, events == 0 ? OneShot : events, id);
 
     public void Unwatch(SafeHandle socket, long id)
     {
         try
         {
-            Control(Remove, socket, events: 0, id);
+            Control(EpollDelete, socket, events: 0, id);
         }
         catch (ObjectDisposedException)
         {
@@ -102,7 +102,7 @@ internal sealed partial class Poller : IDisposable
     {
         try
         {
-            var written = Write(_wake, 1, sizeof(long));
+            var written = Write(_wakeEventFd, 1, sizeof(long));
             Invariant.That(written == sizeof(long));
         }
         catch (ObjectDisposedException)
@@ -113,7 +113,7 @@ internal sealed partial class Poller : IDisposable
 
     /// <summary>Waits for a socket or a wake-up. A signal may end the wait early.</summary>
     /// <param name="milliseconds">The timeout, or -1 for none.</param>
-    public void Wait(int milliseconds) => _readyCount = Wait(_poll, _events, MaxReady, milliseconds);
+    public void Wait(int milliseconds) => _readyCount = Wait(_epoll, _events, MaxReady, milliseconds);
 
     /// <summary>Serves the sockets that the last wait has found ready, or else those that are ready now.</summary>
     public void Serve()
@@ -132,8 +132,8 @@ internal sealed partial class Poller : IDisposable
 
     public void Dispose()
     {
-        _poll.Dispose();
-        _wake.Dispose();
+        _epoll.Dispose();
+        _wakeEventFd.Dispose();
     }
 
     private static SafeFileHandle ToHandle(int descriptor) => descriptor >= 0
@@ -147,7 +147,7 @@ internal sealed partial class Poller : IDisposable
         Span<byte> epollEvent = stackalloc byte[EventLength];
         BitConverter.TryWriteBytes(epollEvent, events);
         BitConverter.TryWriteBytes(epollEvent[^sizeof(long)..], id);
-        if (Control(_poll, operation, socket, epollEvent) != 0)
+        if (Control(_epoll, operation, socket, epollEvent) != 0)
             throw new IOException($"cannot wait for a socket: {Marshal.GetLastPInvokeErrorMessage()}");
     }
 

@@ -39,9 +39,9 @@ internal static partial class Scheduling
     /// <summary>
     /// Raises the calling thread to the lowest realtime priority. False where the system does not allow it.
     /// </summary>
-    public static bool TryRaise()
+    public static bool TryRaiseToRealtime()
     {
-        if (!OperatingSystem.IsLinux() || Disabled) return false;
+        if (!OperatingSystem.IsLinux() || IsRealtimeDisabled) return false;
         return SetScheduler(thread: 0, RoundRobinPolicy, priority: 1) == 0;
     }
 
@@ -49,21 +49,21 @@ internal static partial class Scheduling
     /// Lowers the calling thread to ordinary priority (SCHED_BATCH). The thread then preempts no other when it wakes,
     /// so a client can finish processing the last answer.
     /// </summary>
-    public static void Lower() => Invariant.That(SetScheduler(thread: 0, BatchPolicy, priority: 0) == 0);
+    public static void LowerToBatch() => Invariant.That(SetScheduler(thread: 0, BatchPolicy, priority: 0) == 0);
 
     /// <summary>
     /// Restores the calling thread to the priority with which the process started. A thread inherits its creator's
     /// priority, which may be realtime, and would pass it on to the programs that it starts.
     /// </summary>
-    public static void Reset()
+    public static void RestoreStartPriority()
     {
         if (OperatingSystem.IsLinux()) _ = SetScheduler(thread: 0, StartPolicy, StartPriority);
     }
 
     /// <summary>
-    /// Raises the calling thread to priority 2, so that it can preempt the threads that it boosts. Returns false without
-    /// CAP_SYS_NICE, which is needed to end a boost. Setting and then clearing SCHED_RESET_ON_FORK tests for that
-    /// capability, because only a privileged thread may clear the flag.
+    /// Raises the calling thread to priority 2, so that it can preempt the threads that it boosts. Returns false
+    /// without CAP_SYS_NICE, which is needed to end a boost. Setting and then clearing SCHED_RESET_ON_FORK tests for
+    /// that capability, because only a privileged thread may clear the flag.
     /// </summary>
     public static bool TryRaiseAboveNodes() =>
         SetScheduler(thread: 0, BoostedPolicy, priority: 2) == 0
@@ -84,7 +84,7 @@ internal static partial class Scheduling
     /// <summary>
     /// Set once, before any node starts, where realtime threads are not wanted (<c>--no-realtime</c>).
     /// </summary>
-    public static bool Disabled { get; set; }
+    public static bool IsRealtimeDisabled { get; set; }
 
     [LibraryImport("libc", EntryPoint = "sched_setscheduler")]
     private static partial int SetScheduler(int thread, int policy, in int priority);

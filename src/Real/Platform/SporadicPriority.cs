@@ -39,7 +39,7 @@ internal sealed class SporadicPriority : IDisposable
         _periodStart = time.GetTimestamp();
         _threadTimeAtPeriodStart = threadTime();
         _mutex.Enter();
-        IsRealtime = Scheduling.TryRaise();
+        IsRealtime = Scheduling.TryRaiseToRealtime();
         if (HasLender) new Thread(RunLender) { Name = "priority", IsBackground = true }.Start();
     }
 
@@ -61,12 +61,12 @@ internal sealed class SporadicPriority : IDisposable
         if (elapsed.TotalMilliseconds <= PeriodMilliseconds) return;
         var used = _threadTime();
         // Raise the priority first, because the lender cannot lend its own while the mutex changes hands.
-        if (Scheduling.TryRaise() && used - _threadTimeAtPeriodStart > MaxProcessorShare * elapsed)
+        if (Scheduling.TryRaiseToRealtime() && used - _threadTimeAtPeriodStart > MaxProcessorShare * elapsed)
         {
             // Hand the mutex to the lender, which then sleeps instead of waiting for it, and so lends no priority.
             _mutex.Exit();
             _mutex.Enter();
-            Scheduling.Lower();
+            Scheduling.LowerToBatch();
         }
 
         _periodStart = _time.GetTimestamp();
@@ -78,14 +78,14 @@ internal sealed class SporadicPriority : IDisposable
     /// </summary>
     public void Dispose()
     {
-        if (HasLender) Scheduling.TryRaise();
+        if (HasLender) Scheduling.TryRaiseToRealtime();
         _isDisposed = true;
         _mutex.Exit();
     }
 
     private void RunLender()
     {
-        Scheduling.TryRaise();
+        Scheduling.TryRaiseToRealtime();
         _mutex.Enter();
         // Sleep for slightly less than a period. If the lender resumed waiting only after the owner's next check, a
         // busy owner would inherit realtime priority for a whole period.

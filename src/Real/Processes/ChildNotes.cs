@@ -62,7 +62,7 @@ internal sealed partial class ChildNotes(string dataDirectory)
             return File.ReadAllText($"/proc/{process.Id}/environ").Split('\0')
                 .Any(each => each == _note || each == $"{_note} {process.Id} {process.Start}");
         }
-        catch (Exception gone) when (gone is IOException or UnauthorizedAccessException)
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
             return false;
         }

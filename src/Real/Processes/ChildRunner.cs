@@ -101,7 +101,7 @@ internal sealed class ChildRunner : IDisposable
 
     private void Loop()
     {
-        Scheduling.Reset();
+        Scheduling.RestoreStartPriority();
         while (!IsStopRequested())
         {
             StartQueuedJobs();
@@ -207,21 +207,21 @@ internal sealed class ChildRunner : IDisposable
     /// </summary>
     private void ReapOrphans()
     {
-        while (Libc.PeekDead() is > 0 and var process)
+        while (Libc.PeekDeadChild() is > 0 and var processId)
         {
-            // Poll reaps this runner's own children. Until then, PeekDead would return the same process again.
-            if (IsTrackedChild(process)) return;
-            _ = Libc.Wait(process, out _, Libc.WaitNoHang);
+            // Poll reaps this runner's own children. Until then, PeekDeadChild would return the same process again.
+            if (IsTrackedChild(processId)) return;
+            _ = Libc.Wait(processId, out _, Libc.WaitNoHang);
         }
     }
 
-    private bool IsTrackedChild(int process)
+    private bool IsTrackedChild(int processId)
     {
         foreach (var (child, _) in _running)
-            if (child.Process == process)
+            if (child.Process == processId)
                 return true;
         foreach (var child in _abandoned)
-            if (child.Process == process)
+            if (child.Process == processId)
                 return true;
         return false;
     }

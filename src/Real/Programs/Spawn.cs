@@ -64,7 +64,7 @@ internal static unsafe partial class Spawn
     /// </summary>
     private static int Start(Launch launch, byte* actions, short flags, ulong signalsToReset)
     {
-        KeepExitCodes();
+        PreserveChildExitCodes();
         var attributes = stackalloc byte[OpaqueSize];
         var signals = stackalloc ulong[OpaqueSize / sizeof(ulong)];
         InitAttributes(attributes);
@@ -97,7 +97,7 @@ internal static unsafe partial class Spawn
     /// ignored, the kernel discards exit codes. If this is process 1 of a container and has a terminal, the .NET
     /// runtime handles SIGCHLD and reaps every child.
     /// </summary>
-    private static void KeepExitCodes()
+    private static void PreserveChildExitCodes()
     {
         const nint ignored = 1; // SIG_IGN. A handler of 0 is SIG_DFL.
         // A struct sigaction, whose first field is the handler.

@@ -60,7 +60,7 @@ internal sealed class ControlCommands
         "foresee-loss" => PreviewAsync(new PreviewLoss(request.Node ?? "")),
         "foresee-attribute" => PreviewAsync(new PreviewAttribute(request.Resource ?? "", request.Command)),
         "foresee-change" or "reloadable" => PreviewChangeAsync(request),
-        "tell" => Task.FromResult(Send(request.Message ?? [], caller)),
+        "tell" => Task.FromResult(PostEncodedCommand(request.Message ?? [], caller)),
         _ => HandleOperatorCommandAsync(request, caller),
     };
 
@@ -100,7 +100,7 @@ internal sealed class ControlCommands
     /// Passes an encoded command to the component that accepts it. An empty answer means success, and one with a text
     /// is an error.
     /// </summary>
-    private ControlAnswer Send(byte[] bytes, string caller)
+    private ControlAnswer PostEncodedCommand(byte[] bytes, string caller)
     {
         var command = _node.Codec.DecodeMessage(bytes);
         if (command is null || !_node.Stack.Kinds.Any(kind => kind.Commands.Contains(command.GetType())))
@@ -132,35 +132,35 @@ internal sealed class ControlCommands
         // The typed request uses an empty node and a zero lifetime for "not given", so it cannot carry these values.
         if (request.Node == "" || request.Lifetime == 0) return Refuse("a node has a name, and a lifetime is not zero");
         var node = request.Node ?? "";
-        var id = request.Resource ?? "";
-        if (isPreview) return PreviewAsync(new PreviewCommand(kind.Action, node, id));
+        var resourceId = request.Resource ?? "";
+        if (isPreview) return PreviewAsync(new PreviewCommand(kind.Action, node, resourceId));
         var timeout = TimeSpan.FromSeconds(request.Seconds ?? DefaultTimeoutSeconds);
         var lifetime = TimeSpan.FromSeconds(request.Lifetime ?? 0);
         // Clients of this protocol expect a move to stay in force even if it cannot happen now, as a forced one does.
         var isForced = request.Force || kind.Action == OperatorAction.Move;
         // This protocol cannot name an incarnation ("life"), so a leave applies to whichever one is running.
         var command = new OrderGiven(
-            kind.Action, node, id, timeout, IsToBeCarriedOut: !request.NoWait,
+            kind.Action, node, resourceId, timeout, IsToBeCarriedOut: !request.NoWait,
             Lifetime: lifetime, IsForAnyLife: true, IsForced: isForced)
         {
             Caller = caller,
         };
-        return RunAsync(command);
+        return SubmitCommandAsync(command);
     }
 
     /// <summary>Submits an operator's command, and translates its answer.</summary>
-    private async Task<ControlAnswer> RunAsync(OrderGiven order)
+    private async Task<ControlAnswer> SubmitCommandAsync(OrderGiven command)
     {
-        var answers = await _node.Clients.CallAsync<OrderAnswered>(order).ConfigureAwait(false);
+        var answers = await _node.Clients.CallAsync<OrderAnswered>(command).ConfigureAwait(false);
         var answer = answers[0];
         if (answer.Outcome != OperatorOutcome.Done)
             return new ControlAnswer(answer.Why, Outcome: answer.IsNotFound ? null : answer.Outcome);
         var done = new ControlAnswer(Outcome: answer.Outcome, WasSoAlready: answer.WasSoAlready);
         // If the client has waited for the command to be carried out, also report what it has failed to achieve (its
         // shortfall), such as a resource that still runs on a node in standby. A leave is not checked.
-        if (!order.IsToBeCarriedOut || order.Action == OperatorAction.Leave) return done;
+        if (!command.IsToBeCarriedOut || command.Action == OperatorAction.Leave) return done;
         var status = await GetStatusAsync().ConfigureAwait(false);
-        return done with { Shortfall = status.ShortfallOf(order) };
+        return done with { Shortfall = status.ShortfallOf(command) };
     }
 
     private async Task<ControlAnswer> PreviewAsync(PreviewRequest request)
@@ -217,8 +217,8 @@ internal sealed class ControlCommands
     {
         if (request is { Resource: not null, Node: { } node } && _node.Configuration.FindNode(node) is null)
             return new ControlAnswer($"there is no node '{node}'");
-        if (request.Resource is { } id && _node.Configuration.FindGroupWith(id) < 0)
-            return new ControlAnswer($"there is no resource or group '{id}'");
+        if (request.Resource is { } resourceId && _node.Configuration.FindGroupWith(resourceId) < 0)
+            return new ControlAnswer($"there is no resource or group '{resourceId}'");
         var status = await GetStatusAsync(request.Resource ?? "").ConfigureAwait(false);
         return new ControlAnswer(Status: LegacyStatusTranslator.Translate(status, _node));
     }

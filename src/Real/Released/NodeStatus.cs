@@ -86,10 +86,11 @@ public sealed record NodeStatus(
     /// Whether the command names this resource or its group. A command that names no resource concerns a node. If that
     /// node is in standby, the command affects each resource that is not yet stopped there.
     /// </summary>
-    private bool IsAffectedBy(ControlRequest order, LocalResourceStatus resource, string group)
+    private bool IsAffectedBy(ControlRequest command, LocalResourceStatus resource, string group)
     {
-        if (order.Resource is { } subject) return resource.Id == subject || group == subject;
-        return resource.Node == (order.Node ?? Node) && resource.State != "stopped" && Standby.Contains(resource.Node);
+        if (command.Resource is { } subject) return resource.Id == subject || group == subject;
+        return resource.Node == (command.Node ?? Node) && resource.State != "stopped"
+            && Standby.Contains(resource.Node);
     }
 }
 

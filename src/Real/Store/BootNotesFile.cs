@@ -94,7 +94,7 @@ internal sealed class BootNotesFile : IBootNotes, IDisposable
             using var file = File.OpenRead(_path);
             using var input = new BinaryReader(file);
             // Ask for the owner of the open descriptor, because the path may name another file by now.
-            var owner = Libc.OwnerOf($"/proc/self/fd/{file.SafeFileHandle.DangerousGetHandle()}");
+            var owner = Libc.GetOwner($"/proc/self/fd/{file.SafeFileHandle.DangerousGetHandle()}");
             if (owner?.User != Libc.EffectiveUser() || input.ReadString() != _bootId) return [];
             List<Record> records = [];
             while (file.Position < file.Length)

@@ -30,7 +30,7 @@ internal sealed class ReserveShare(string folder, int firstFileNumber)
         if (_reservedInodes == InodeCount && _reservedBytes >= targetBytes) return;
         Directory.CreateDirectory(folder);
         using var file = File.OpenHandle(GetFilePath(0), FileMode.OpenOrCreate, FileAccess.Write, FileShare.ReadWrite);
-        _reservedBytes = Math.Max(_reservedBytes, Libc.AllocatedBytesOf(GetFilePath(0)));
+        _reservedBytes = Math.Max(_reservedBytes, Libc.GetAllocatedBytes(GetFilePath(0)));
         // Try to allocate everything at once. If that fails, allocate as much as possible in small steps.
         if (FileSpace.TryAllocate(file, folder, _reservedBytes, targetBytes))
             _reservedBytes = Math.Max(_reservedBytes, targetBytes);

@@ -45,7 +45,8 @@ internal sealed class WitnessPort(NodeId self, ClusterKey key, ChildRunner child
             ReplyAsync(component, call, CallArbiterAsync(arbiterCall), reason =>
                 new ArbiterReply(call.Id, Answer: null, reason)),
         HeuristicsCall heuristicsCall =>
-            ReplyAsync(component, call, RunAsync(heuristicsCall), reason => new HeuristicsReply(call.Id, reason)),
+            ReplyAsync(
+                component, call, RunHeuristicsAsync(heuristicsCall), reason => new HeuristicsReply(call.Id, reason)),
         QuorumDiskCall diskCall =>
             ReplyAsync(component, call, CallQuorumDiskAsync(diskCall), reason =>
                 new QuorumDiskReply(call.Id, Identity: 0, Sectors: [], reason)),
@@ -99,15 +100,15 @@ internal sealed class WitnessPort(NodeId self, ClusterKey key, ChildRunner child
     }
 
     /// <summary>Runs all heuristics at once. The reply has the first failure, or an empty text if all passed.</summary>
-    private async Task<Reply> RunAsync(HeuristicsCall call)
+    private async Task<Reply> RunHeuristicsAsync(HeuristicsCall call)
     {
-        var runs = call.Commands.Select(command => RunAsync(command.Key, command.Value, call.Timeout));
+        var runs = call.Commands.Select(command => RunHeuristicsAsync(command.Key, command.Value, call.Timeout));
         var faults = await Task.WhenAll(runs).ConfigureAwait(false);
         return new HeuristicsReply(call.Id, faults.FirstOrDefault(fault => fault != "", ""));
     }
 
     /// <returns>A description of the heuristic's failure, or empty if it passed.</returns>
-    private async Task<string> RunAsync(string name, string command, TimeSpan timeout)
+    private async Task<string> RunHeuristicsAsync(string name, string command, TimeSpan timeout)
     {
         var run = children.RunAsync(
             new ChildSpec("/bin/sh", ["-c", command], Environment, Input: "", timeout, IsUrgent: true));

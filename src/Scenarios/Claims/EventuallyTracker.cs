@@ -37,7 +37,7 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
     private ulong? _lastDigest;
 
     // Whether the condition could not be evaluated in the last observation.
-    private bool _isUnknown;
+    private bool _isConditionUnknown;
 
     // The condition's values at a deadline at which it could not be evaluated; empty if there was no such deadline.
     private string _valuesAtUnknownDeadline = "";
@@ -101,7 +101,7 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
         // The hold may have been completed since the previous observation, whatever the condition's value is now.
         if (_trueSince is { } trueSince && TryFulfill(trueSince, openedAt, now)) return;
         var isTrue = Claim.That.Judge(facts);
-        _isUnknown = isTrue is null;
+        _isConditionUnknown = isTrue is null;
         if (isTrue != true)
         {
             RecordUntrue(now, deadline, facts);
@@ -186,7 +186,7 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
     /// </summary>
     private void HandleMissedDeadline(TimeSpan deadline, string values)
     {
-        if (_isUnknown)
+        if (_isConditionUnknown)
         {
             _valuesAtUnknownDeadline = values;
             _openSince = null;

@@ -20,7 +20,7 @@ internal sealed class RecoveryTracker(Scenario scenario, Claim claim) : ClaimTra
 
     // The text that explains the condition's values, from the last time that the condition could not be evaluated; null
     // if it always could. That happens when the environment (the simulator or the lab) lacks a fact.
-    private string? _unknownValues;
+    private string? _unknownConditionText;
 
     public override bool IsDecided =>
         Failure is not null || _isWindowClosed || (_hasReachedDeadline && Claim.Window.Until is null);
@@ -60,7 +60,7 @@ internal sealed class RecoveryTracker(Scenario scenario, Claim claim) : ClaimTra
         if (ClosingTime is { } closingTime && now >= closingTime) _isWindowClosed = true;
         if (_isWindowClosed || _deadline is not { } deadline || now < deadline) return;
         var isTrue = Claim.That.Judge(facts);
-        if (isTrue is null) _unknownValues = Claim.That.Explain(facts);
+        if (isTrue is null) _unknownConditionText = Claim.That.Explain(facts);
         if (isTrue == false) Fail(now, FailureKind.Liveness, $"{DescribeFailure()}: {Claim.That.Explain(facts)}");
         _hasReachedDeadline = true;
         _lastObserved = now;
@@ -76,7 +76,8 @@ internal sealed class RecoveryTracker(Scenario scenario, Claim claim) : ClaimTra
             return CreateUndecidedResult(now, $"{ended} before its deadline at {FormatTime(deadline)}");
         }
 
-        if (_unknownValues is not null) return CreateUndecidedResult(now, $"not known in this world: {_unknownValues}");
+        if (_unknownConditionText is not null)
+            return CreateUndecidedResult(now, $"not known in this world: {_unknownConditionText}");
         return CreateHeldResult(deadline, $"true from {FormatTime(deadline)} to {FormatTime(_lastObserved)}");
     }
 

@@ -14,13 +14,13 @@ internal abstract class CheckedClient(ClientWorkload workload, NodeId node, Rand
     protected const ulong FirstCall = 1;
 
     private long _remainingTurns = random.Between(1, 40);
-    private IClientConnection? _link;
-    private ulong _lastCall = FirstCall - 1;
+    private IClientConnection? _connection;
+    private ulong _lastCallNumber = FirstCall - 1;
     private bool _hasEnded;
 
     protected RandomSource RandomSource => random;
 
-    protected ulong LastCall => _lastCall;
+    protected ulong LastCall => _lastCallNumber;
 
     /// <summary>Whether the client is waiting for an answer that the cluster must give.</summary>
     protected bool IsWaiting { get; set; }
@@ -28,7 +28,7 @@ internal abstract class CheckedClient(ClientWorkload workload, NodeId node, Rand
     /// <summary>Connects to the node, sends the first request, and schedules the first turn.</summary>
     public void Start(ClientRequest firstRequest)
     {
-        _link = workload.Stage.Connect(node, this);
+        _connection = workload.Stage.Connect(node, this);
         Send(firstRequest);
         workload.WakeAfterThinkTime(this, random);
     }
@@ -76,9 +76,9 @@ internal abstract class CheckedClient(ClientWorkload workload, NodeId node, Rand
 
         // Half of the clients die without a word, and the others end their calls properly.
         var hasDied = random.Below(2) == 0;
-        _link?.EndCall(FirstCall, hasDied);
-        _link?.EndCall(_lastCall, hasDied);
-        _link?.Close();
+        _connection?.EndCall(FirstCall, hasDied);
+        _connection?.EndCall(_lastCallNumber, hasDied);
+        _connection?.Close();
         workload.StartReplacementClient(random);
     }
 
@@ -92,8 +92,8 @@ internal abstract class CheckedClient(ClientWorkload workload, NodeId node, Rand
     protected ulong Send(ClientRequest request)
     {
         ReportToCheckers(request);
-        _link?.Send(++_lastCall, request);
-        return _lastCall;
+        _connection?.Send(++_lastCallNumber, request);
+        return _lastCallNumber;
     }
 
     /// <summary>Reports a request or an answer; null reports that the client has ended.</summary>

@@ -8,8 +8,8 @@ namespace Ocf.Scenarios;
 /// Clients that each open a topic of the cluster and read it from its beginning. Now and then an administrator removes
 /// a topic, which the next reader opens again.
 /// </summary>
-internal sealed class ClusterTopicWorkload(IClientEnvironment stage, Workload workload)
-    : ClientWorkload(stage, workload)
+internal sealed class ClusterTopicWorkload(IClientEnvironment environment, Workload workload)
+    : ClientWorkload(environment, workload)
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 

@@ -8,8 +8,8 @@ namespace Ocf.Scenarios;
 /// Its workers fail on every third message until that message has been paused twice, and return some messages
 /// unprocessed. Operators list, remove and retry messages.
 /// </summary>
-internal sealed class FailingQueueWorkload(IClientEnvironment stage, Workload workload)
-    : ClientWorkload(stage, workload)
+internal sealed class FailingQueueWorkload(IClientEnvironment environment, Workload workload)
+    : ClientWorkload(environment, workload)
 {
     /// <summary>
     /// Ends the text of each message that is put with <see cref="PutWithOrder"/>. Workers return only such messages,
@@ -39,7 +39,9 @@ internal sealed class FailingQueueWorkload(IClientEnvironment stage, Workload wo
     /// <summary>Lets the auditor report its listings again, now that a series of clients has ended.</summary>
     protected override void OnSlotFinished() => _auditor?.ReportedListings.Clear();
 
-    /// <summary>Creates a request that puts the next message, with a random priority, order and attempt limit.</summary>
+    /// <summary>
+    /// Creates a request that puts the next message, with a random priority, order and attempt limit.
+    /// </summary>
     private ClientRequest NextPutRequest(RandomSource random)
     {
         _messageCount++;

@@ -43,12 +43,12 @@ internal sealed class GroupReplica(ulong replicaId, Func<ReceivedGroupEvent, ulo
                 _isJoined = true;
                 return true;
             case GroupChanged changed:
-                var isLoss = changed.Gone.Any(gone => gone.Reason == GoneReason.NodeGone);
+                var isMemberLostWithNode = changed.Gone.Any(gone => gone.Reason == GoneReason.NodeGone);
                 // Hash the lost members, because they differ on each side of a partition.
                 var changeHash = changed.Gone.Aggregate(
                     (ulong)changed.Joined.Count,
                     (hash, gone) => StableHash.Mix(StableHash.Mix(hash, gone.Id.Node.Index + 1UL), gone.Id.Number));
-                return Apply(new ReceivedGroupEvent(From: default, unchecked((int)changeHash), isLoss));
+                return Apply(new ReceivedGroupEvent(From: default, unchecked((int)changeHash), isMemberLostWithNode));
             case GroupSaid delivered:
                 for (var i = 0; i < delivered.Messages.Count; i++)
                 {

@@ -33,7 +33,7 @@ internal sealed class GroupWorkload(IClientEnvironment stage, Workload workload)
         /// </summary>
         private const ulong JoinCall = 1;
 
-        private IClientConnection? _link;
+        private IClientConnection? _connection;
         private ulong _lastCall = JoinCall;
         private string _group = "";
 
@@ -59,16 +59,16 @@ internal sealed class GroupWorkload(IClientEnvironment stage, Workload workload)
         public void Join(string group)
         {
             _group = group;
-            _link = workload.Stage.Connect(node, this);
+            _connection = workload.Stage.Connect(node, this);
             // The group "g1" is open to outsiders and has a quorum rule; the others are closed. One client in four
             // specifies no rules, so separate partitions may create the same group with different rules.
             var groupRules = group == "g1"
                 ? new GroupRules(IsClosed: false, AsksMembers: false, GroupQuorumRule.LastView)
                 : new GroupRules(IsClosed: true, AsksMembers: false);
-            var rules = _link.Session % 4 == 0 ? default : groupRules;
-            var join = new JoinGroup(group, $"{_link.Session}", IsMember: true, rules, KeepsState: true);
+            var rules = _connection.Session % 4 == 0 ? default : groupRules;
+            var join = new JoinGroup(group, $"{_connection.Session}", IsMember: true, rules, KeepsState: true);
             workload.Stage.RecordExchange(node, new ProgramTalked(this, join));
-            _link.Send(JoinCall, join);
+            _connection.Send(JoinCall, join);
             workload.WakeAfterThinkTime(this, random);
         }
 
@@ -81,7 +81,7 @@ internal sealed class GroupWorkload(IClientEnvironment stage, Workload workload)
             if (isFinished)
             {
                 // Half of the clients leave cleanly, and the others die.
-                _link?.EndCall(JoinCall, hasDied: random.Below(2) == 0);
+                _connection?.EndCall(JoinCall, hasDied: random.Below(2) == 0);
                 OnEnded();
                 return;
             }
@@ -92,13 +92,14 @@ internal sealed class GroupWorkload(IClientEnvironment stage, Workload workload)
                     GroupItemKind.Expelled, _otherMembers[(int)random.Below(_otherMembers.Count)], content: default);
             var isInLongMessage = _sentPartCount % LongMessageChecker.PartsPerMessage > 0;
             // Finish a long message that has begun. Otherwise one turn in six begins a new one.
-            var sendRequest = isInLongMessage || random.Below(6) == 0 ? NextPart() : NextMessages();
-            _link?.Send(++_lastCall, sendRequest);
+            var sendRequest =
+                isInLongMessage || random.Below(6) == 0 ? CreateNextPartRequest() : CreateShortMessagesRequest();
+            _connection?.Send(++_lastCall, sendRequest);
             workload.WakeAfterThinkTime(this, random);
         }
 
         /// <summary>Returns a request with one to three short messages, each of which holds its own number.</summary>
-        private SayInGroup NextMessages()
+        private SayInGroup CreateShortMessagesRequest()
         {
             var messages = new Payload[1 + random.Below(3)];
             for (var i = 0; i < messages.Length; i++) messages[i] = new Payload(BitConverter.GetBytes(++_sentCount));
@@ -111,7 +112,7 @@ internal sealed class GroupWorkload(IClientEnvironment stage, Workload workload)
         /// view may drop a long message that needs quorum, and with shared numbers the check of the short messages
         /// would mistake that for a gap.
         /// </summary>
-        private SayInGroup NextPart()
+        private SayInGroup CreateNextPartRequest()
         {
             var (messageIndex, partIndex) = Math.DivRem(_sentPartCount, LongMessageChecker.PartsPerMessage);
             _sentPartCount++;
@@ -161,7 +162,7 @@ internal sealed class GroupWorkload(IClientEnvironment stage, Workload workload)
             foreach (var joined in changed.Joined)
             {
                 // A client recognizes itself by its node, and by the session number that it gave as its text.
-                var isSelf = joined.Node == stage.Cluster.NameOf(node) && joined.Text == $"{_link?.Session}";
+                var isSelf = joined.Node == stage.Cluster.NameOf(node) && joined.Text == $"{_connection?.Session}";
                 if (isSelf) _self ??= joined.Id;
                 else _otherMembers.Add(joined.Id);
             }
@@ -187,7 +188,8 @@ internal sealed class GroupWorkload(IClientEnvironment stage, Workload workload)
         }
 
         private void SendGroupAction(GroupItemKind kind, ProgramCall target, Payload content, ulong requestId = 0) =>
-            _link?.Send(++_lastCall, new ActInGroup(_group, JoinCall, kind, target, content, IsPart: false, requestId));
+            _connection?.Send(
+                ++_lastCall, new ActInGroup(_group, JoinCall, kind, target, content, IsPart: false, requestId));
 
         public void OnEnded()
         {
@@ -195,7 +197,7 @@ internal sealed class GroupWorkload(IClientEnvironment stage, Workload workload)
             _hasEnded = true;
             // A null message tells the checkers that the client has ended.
             workload.Stage.RecordExchange(node, new ProgramTalked(this, What: null));
-            _link?.Close();
+            _connection?.Close();
             workload.StartReplacementClient(random);
         }
     }

@@ -10,7 +10,9 @@ internal sealed class KvClient(long process, RandomSource random, int keys)
 
     public RandomSource RandomSource { get; } = random;
 
-    /// <summary>By key: the revision of the value that the client last read or wrote, if the store has revisions.</summary>
+    /// <summary>
+    /// By key: the revision of the value that the client last read or wrote, if the store has revisions.
+    /// </summary>
     public ulong[] Revisions { get; } = new ulong[keys];
 
     /// <summary>

@@ -7,7 +7,7 @@ namespace Ocf.Scenarios;
 /// latencies and outages.
 /// </summary>
 /// <remarks>The history is the list of invocations and completions that a consistency checker later judges.</remarks>
-internal sealed class KvHistory(IClientEnvironment stage, string workloadId, bool keepsLatencies) : IClientTimes
+internal sealed class KvHistory(IClientEnvironment environment, string workloadId, bool keepsLatencies) : IClientTimes
 {
     private readonly List<long> _latencies = [];
     private readonly List<long> _outages = [];
@@ -31,8 +31,8 @@ internal sealed class KvHistory(IClientEnvironment stage, string workloadId, boo
     /// </summary>
     public void RecordCompletion(KvRequest request, EntryType type, string error = "")
     {
-        var isRead = request.Function == KvFunction.Read && type == EntryType.Ok;
-        AddEntry(request, type, isRead ? ToHistoryValue(request.Result) : ArgumentOf(request), error);
+        var isSuccessfulRead = request.Function == KvFunction.Read && type == EntryType.Ok;
+        AddEntry(request, type, isSuccessfulRead ? ToHistoryValue(request.Result) : ArgumentOf(request), error);
         var hasDefiniteAnswer = type == EntryType.Ok || request.IsRefused;
         if (hasDefiniteAnswer) RecordAnswer(request);
         else if (_hasAnswered && _outageStart < 0) _outageStart = request.InvokedAt;
@@ -40,11 +40,11 @@ internal sealed class KvHistory(IClientEnvironment stage, string workloadId, boo
 
     /// <summary>Returns the durations of the outages in microseconds. An open outage counts up to now.</summary>
     public IReadOnlyList<long> Outages() =>
-        _outageStart < 0 ? _outages : [.. _outages, ToMicroseconds(stage.Now - _outageStart)];
+        _outageStart < 0 ? _outages : [.. _outages, ToMicroseconds(environment.Now - _outageStart)];
 
     private void RecordAnswer(KvRequest request)
     {
-        var now = stage.Now;
+        var now = environment.Now;
         if (_outageStart >= 0) _outages.Add(ToMicroseconds(now - _outageStart));
         _outageStart = -1;
         _hasAnswered = true;
@@ -53,14 +53,14 @@ internal sealed class KvHistory(IClientEnvironment stage, string workloadId, boo
 
     private void AddEntry(KvRequest request, EntryType type, HistoryValue value, string error)
     {
-        var now = stage.Now;
+        var now = environment.Now;
         var process = request.Client.Process;
         var function = FormatFunction(request.Function);
         var key = $"k{request.Key}";
         var rejection = History.Add(
             new HistoryEntry(now * TimeSpan.NanosecondsPerTick, process, type, function, key, value, error));
         Invariant.That(rejection is null);
-        stage.Trace($"{workloadId}: {process} {type} {function} {key} {value}");
+        environment.Trace($"{workloadId}: {process} {type} {function} {key} {value}");
     }
 
     private static HistoryValue ArgumentOf(KvRequest request) => request.Function switch

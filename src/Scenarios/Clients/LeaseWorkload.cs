@@ -29,9 +29,9 @@ internal sealed class LeaseWorkload(IClientEnvironment stage, Workload workload)
         /// <summary>The id of the long-running request with which this candidate stands for election.</summary>
         private const ulong CandidacyCall = 1;
 
-        private readonly IClientEnvironment _stage = workload.Stage;
+        private readonly IClientEnvironment _environment = workload.Stage;
         private long _remainingRenewals = random.Between(1, 12);
-        private IClientConnection? _link;
+        private IClientConnection? _connection;
 
         // The fencing token, and the end of the lease. Each is zero while this candidate has none.
         private ulong _token;
@@ -40,8 +40,8 @@ internal sealed class LeaseWorkload(IClientEnvironment stage, Workload workload)
 
         public void Begin()
         {
-            _link = _stage.Connect(node, this);
-            _link.Send(CandidacyCall, terms.Candidacy(""));
+            _connection = _environment.Connect(node, this);
+            _connection.Send(CandidacyCall, terms.Candidacy(""));
             Schedule(terms.BetweenLooks.Ticks, PollLeader);
         }
 
@@ -59,8 +59,8 @@ internal sealed class LeaseWorkload(IClientEnvironment stage, Workload workload)
             if (_hasEnded) return;
             _hasEnded = true;
             StopLeading();
-            _link?.EndCall(CandidacyCall);
-            _link?.Close();
+            _connection?.EndCall(CandidacyCall);
+            _connection?.Close();
             workload.StartReplacementClient(random);
         }
 
@@ -77,7 +77,7 @@ internal sealed class LeaseWorkload(IClientEnvironment stage, Workload workload)
                 // Look is given the revisions of both entries. If neither has changed for a whole lease, it returns the
                 // change that removes the leader. This candidate may have been elected during the reads.
                 var removal = terms.Look(
-                    leadEntry.Value ?? "", leadEntry.Changed, renewalEntry.Changed, new TimeSpan(_stage.Now));
+                    leadEntry.Value ?? "", leadEntry.Changed, renewalEntry.Changed, new TimeSpan(_environment.Now));
                 if (removal is not null && _token == 0)
                     ApplyChange(removal, _ => Schedule(terms.BetweenLooks.Ticks, PollLeader));
                 else Schedule(terms.BetweenLooks.Ticks, PollLeader);
@@ -92,11 +92,11 @@ internal sealed class LeaseWorkload(IClientEnvironment stage, Workload workload)
             if (hasRenewalsLeft)
             {
                 // The lease counts from the request, so a renewal that is confirmed after its end is a failure.
-                var leaseEnd = _stage.Now + terms.Validity.Ticks;
+                var leaseEnd = _environment.Now + terms.Validity.Ticks;
                 ApplyChange(terms.Renewal(_token), isDone =>
                 {
-                    var isRenewedInTime = isDone && _stage.Now < leaseEnd;
-                    OnRenewed(isRenewedInTime ? leaseEnd : 0);
+                    var isRenewedInTime = isDone && _environment.Now < leaseEnd;
+                    OnRenewalFinished(isRenewedInTime ? leaseEnd : 0);
                 });
             }
             else if (random.CoinFlip())
@@ -116,7 +116,7 @@ internal sealed class LeaseWorkload(IClientEnvironment stage, Workload workload)
         /// tries again, and a candidate that is not leading ends.
         /// </summary>
         /// <param name="leaseEnd">The new end of the lease; zero if the lease was not renewed in time.</param>
-        private void OnRenewed(long leaseEnd)
+        private void OnRenewalFinished(long leaseEnd)
         {
             var isRenewed = leaseEnd != 0;
             var isLeading = _leaseEnd != 0;
@@ -129,10 +129,10 @@ internal sealed class LeaseWorkload(IClientEnvironment stage, Workload workload)
             Schedule(terms.BetweenRenewals.Ticks, Renew);
             if (!isRenewed) return;
             // The first renewal makes this candidate the leader, which is recorded for the invariant checkers.
-            if (!isLeading) _stage.HoldersOf(terms.LeadKey).Add(new EntryHolder(node, _token));
+            if (!isLeading) _environment.HoldersOf(terms.LeadKey).Add(new EntryHolder(node, _token));
             _leaseEnd = leaseEnd;
             // Stop leading when the lease expires, unless a later renewal has extended it.
-            Schedule(leaseEnd - _stage.Now, () =>
+            Schedule(leaseEnd - _environment.Now, () =>
             {
                 if (_leaseEnd == leaseEnd) StopLeading();
             });
@@ -140,7 +140,7 @@ internal sealed class LeaseWorkload(IClientEnvironment stage, Workload workload)
 
         private void StopLeading()
         {
-            if (_leaseEnd > 0) _stage.HoldersOf(terms.LeadKey).Remove(new EntryHolder(node, _token));
+            if (_leaseEnd > 0) _environment.HoldersOf(terms.LeadKey).Remove(new EntryHolder(node, _token));
             _leaseEnd = 0;
             _remainingRenewals = 0;
         }
@@ -156,7 +156,7 @@ internal sealed class LeaseWorkload(IClientEnvironment stage, Workload workload)
         /// <summary>Sends a request on its own connection. The candidate ends if no answer will come.</summary>
         private void Send(ClientRequest request, Action<ClientAnswer?> callback)
         {
-            new SingleRequest(OnResult).Send(_stage, node, request);
+            new SingleRequest(OnResult).Send(_environment, node, request);
 
             void OnResult(ClientAnswer? answer)
             {
@@ -167,7 +167,7 @@ internal sealed class LeaseWorkload(IClientEnvironment stage, Workload workload)
         }
 
         private void Schedule(long delay, Action callback) =>
-            _stage.ScheduleWake(delay, new CallbackTimer(() => RunUnlessEnded(callback)));
+            _environment.ScheduleWake(delay, new CallbackTimer(() => RunUnlessEnded(callback)));
 
         private void RunUnlessEnded(Action action)
         {
@@ -184,17 +184,17 @@ internal sealed class LeaseWorkload(IClientEnvironment stage, Workload workload)
     /// <param name="callback">Gets null if no answer will come.</param>
     private sealed class SingleRequest(Action<ClientAnswer?> callback) : IClient
     {
-        private IClientConnection? _link;
+        private IClientConnection? _connection;
 
         public void Send(IClientEnvironment stage, NodeId node, ClientRequest request)
         {
-            _link = stage.Connect(node, this);
-            _link.Send(call: 1, request);
+            _connection = stage.Connect(node, this);
+            _connection.Send(call: 1, request);
         }
 
         public void OnAnswer(ClientAnswer answer, bool isLast)
         {
-            _link?.Close();
+            _connection?.Close();
             callback(answer);
         }
 

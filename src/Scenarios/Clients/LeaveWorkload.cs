@@ -12,7 +12,7 @@ namespace Ocf.Scenarios;
 internal sealed class LeaveWorkload(IClientEnvironment stage, Workload workload) : ClientWorkload(stage, workload)
 {
     /// <summary>The timeout of a leave command, the same as that of the verb <c>restart</c>.</summary>
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan LeaveTimeout = TimeSpan.FromSeconds(20);
 
     protected override void StartClient(NodeId node, RandomSource random)
     {
@@ -39,7 +39,7 @@ internal sealed class LeaveWorkload(IClientEnvironment stage, Workload workload)
                 OperatorAction.Leave,
                 member.Name,
                 Subject: "",
-                Timeout,
+                LeaveTimeout,
                 IsToBeCarriedOut: true,
                 Life: member.Incarnation));
         }
@@ -57,7 +57,7 @@ internal sealed class LeaveWorkload(IClientEnvironment stage, Workload workload)
         private readonly NodeId _node;
 
         // One watcher in six never answers a step.
-        private readonly bool _hangs;
+        private readonly bool _neverAnswers;
 
         // The last step received, by the name of the leaving node. The name is empty for the client's own node.
         private readonly SortedDictionary<string, LeaveStepTold> _lastStepByNode = new(StringComparer.Ordinal);
@@ -76,12 +76,12 @@ internal sealed class LeaveWorkload(IClientEnvironment stage, Workload workload)
         {
             _stage = workload.Stage;
             _node = node;
-            _hangs = random.Below(6) == 0;
+            _neverAnswers = random.Below(6) == 0;
         }
 
         protected override void OnTurn()
         {
-            if (_hangs || _unansweredSteps is not [var leaveStep, ..]) return;
+            if (_neverAnswers || _unansweredSteps is not [var leaveStep, ..]) return;
             _unansweredSteps.RemoveAt(0);
             // The answer ends this client's work, so its node need not wait any longer.
             if (IsAboutOwnNode(leaveStep)) _nodeMustWaitUntil = 0;
@@ -114,7 +114,7 @@ internal sealed class LeaveWorkload(IClientEnvironment stage, Workload workload)
             // No further step may arrive while the node must wait for this client.
             if (_stage.Now < _nodeMustWaitUntil) ReportViolation("has yet to finish its work, and its node has left");
             if (previous is not null && leaveStep.Step == LeaveStep.Start && !_lacksQuorum)
-                _nodeMustWaitUntil = _stage.Now + Timeout.Ticks / 4;
+                _nodeMustWaitUntil = _stage.Now + LeaveTimeout.Ticks / 4;
         }
 
         private static bool IsAboutOwnNode(LeaveStepTold leaveStep) => leaveStep.Node == "";

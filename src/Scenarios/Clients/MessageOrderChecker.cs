@@ -12,7 +12,7 @@ namespace Ocf.Scenarios;
 internal sealed class MessageOrderChecker(Action<string> reportViolation)
 {
     // The view in which each message was first received.
-    private readonly Dictionary<MessageId, ulong> _views = [];
+    private readonly Dictionary<MessageId, ulong> _viewByMessage = [];
 
     // Each message's predecessor and successor. A default predecessor means the beginning of the view.
     private readonly Dictionary<MessageId, MessageId> _predecessors = [];
@@ -24,7 +24,8 @@ internal sealed class MessageOrderChecker(Action<string> reportViolation)
     public void CheckDelivery(MessageTold delivered, ref MessageTold? last)
     {
         MessageId message = (delivered.From, delivered.Number);
-        if (!RecordOrCompare(_views, message, delivered.View)) reportViolation("clients hear one message in two views");
+        if (!RecordOrCompare(_viewByMessage, message, delivered.View))
+            reportViolation("clients hear one message in two views");
         // Skip long messages, because a client that joins in the middle of one does not receive it.
         var isLongMessage = delivered.IsRest;
         if (isLongMessage) return;

@@ -74,7 +74,7 @@ internal sealed class RetryWorkload(IClientEnvironment stage, Workload workload)
     /// Returns a new session number. It comes from a counter, because the random source of a shrunk run (a failed run
     /// that is replayed with simplified choices) would return the same number repeatedly.
     /// </summary>
-    private ulong NextSession()
+    private ulong CreateSessionNumber()
     {
         // A hash of the workload's id fills the upper bits, so that different workloads use different numbers.
         var workloadHash = unchecked(Id.Aggregate(0UL, (hash, character) => hash * 131 + character));
@@ -124,20 +124,21 @@ internal sealed class RetryWorkload(IClientEnvironment stage, Workload workload)
                 return;
             }
 
-            retry.OnOpened(opened, workload.NextSession());
+            retry.OnOpened(opened, workload.CreateSessionNumber());
             SendAttempt(node);
         });
 
         private void SendAttempt(NodeId node) => Send(node, createRequest(retry.Session), answer =>
         {
             var isAnswerLost = random.Below(8) == 7;
-            var changed = isAnswerLost ? null : answer as StateChanged;
+            var receivedAnswer = isAnswerLost ? null : answer as StateChanged;
 
             // Report the answer to the checker, which identifies this client by its retry object.
-            if (changed is not null) workload.Stage.RecordExchange(node, new ProgramTalked(retry, changed));
+            if (receivedAnswer is not null)
+                workload.Stage.RecordExchange(node, new ProgramTalked(retry, receivedAnswer));
 
             // OnAttempt returns null if the change must be retried. After a definite result, the session is free.
-            _result = retry.OnAttempt(changed?.Result);
+            _result = retry.OnAttempt(receivedAnswer?.Result);
             if (retry.Idle is { } idleSession) workload._idleSessions.Push(idleSession);
             workload.WakeAfterThinkTime(this, random);
         });

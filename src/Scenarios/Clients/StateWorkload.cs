@@ -18,51 +18,52 @@ internal sealed class StateWorkload : IClientWorkload
     private static readonly SpanDistribution Latency =
         SpanDistribution.Uniform(TimeSpan.FromMicroseconds(20), TimeSpan.FromMicroseconds(200));
 
-    private readonly IClientEnvironment _stage;
-    private readonly Workload _workload;
+    private readonly IClientEnvironment _environment;
+    private readonly Workload _settings;
     private readonly KvHistory _history;
     private readonly long _endTicks;
 
     // The value for the latest operation. Each operation gets a new one, so a read shows which write it has seen.
     private long _lastValue;
 
-    public StateWorkload(IClientEnvironment stage, Workload workload, bool keepsLatencies)
+    public StateWorkload(IClientEnvironment environment, Workload workload, bool keepsLatencies)
     {
-        _stage = stage;
-        _workload = workload;
-        _history = new KvHistory(stage, workload.Id, keepsLatencies);
+        _environment = environment;
+        _settings = workload;
+        _history = new KvHistory(environment, workload.Id, keepsLatencies);
         _endTicks = workload.Until?.Ticks ?? long.MaxValue;
     }
 
     public KvHistory RecordedHistory => _history;
 
-    public string Id => _workload.Id;
+    public string Id => _settings.Id;
 
     /// <summary>Whether the workload has no end to wait for, or its last operations have had time to finish.</summary>
     public bool IsFinished =>
-        _workload.Until is not { } until || _stage.Now >= (until + _workload.Timeout * 2).Ticks;
+        _settings.Until is not { } until || _environment.Now >= (until + _settings.Timeout * 2).Ticks;
 
     public void Begin()
     {
-        for (var i = 0; i < _workload.Clients; i++)
+        for (var i = 0; i < _settings.Clients; i++)
         {
-            var random = new RandomSource(_stage.Choices, "workload", $"{Id}/{i}");
-            ScheduleNextOperation(new KvClient(i, random, _workload.Keys), _workload.From.Ticks);
+            var random = new RandomSource(_environment.Choices, "workload", $"{Id}/{i}");
+            ScheduleNextOperation(new KvClient(i, random, _settings.Keys), _settings.From.Ticks);
         }
     }
 
     /// <summary>Schedules the client's next operation after a think time.</summary>
     private void ScheduleNextOperation(KvClient client, long minimumDelay) =>
-        _stage.ScheduleWake(minimumDelay + client.RandomSource.Draw(_workload.Think), new ThinkTimer(this, client));
+        _environment.ScheduleWake(
+            minimumDelay + client.RandomSource.Draw(_settings.Think), new ThinkTimer(this, client));
 
     private void StartOperation(KvClient client)
     {
-        var now = _stage.Now;
+        var now = _environment.Now;
         if (now >= _endTicks || _history.History.Operations.Count >= MaxOperations) return;
         _lastValue++;
         var request = client.CreateRequest(now, _lastValue);
         _history.RecordInvocation(request);
-        if (_stage.PickRunningNode(client.RandomSource) is { } node) new Operation(this, request).Begin(node);
+        if (_environment.PickRunningNode(client.RandomSource) is { } node) new Operation(this, request).Begin(node);
         else CompleteOperation(request, EntryType.Fail, "refused");
     }
 
@@ -75,7 +76,7 @@ internal sealed class StateWorkload : IClientWorkload
         _history.RecordCompletion(request, type, error);
         // Info is Jepsen's name for an unknown outcome. Such an operation may still take effect later, so the client
         // continues under a new process number, which no other client uses.
-        if (type == EntryType.Info) client.Process += _workload.Clients;
+        if (type == EntryType.Info) client.Process += _settings.Clients;
         ScheduleNextOperation(client, minimumDelay: 0);
     }
 
@@ -90,15 +91,15 @@ internal sealed class StateWorkload : IClientWorkload
     {
         // A compare-and-set compares the entry's revision, not its value.
         private readonly long _expectedRevision = (long)request.Client.Revisions[request.Key];
-        private IClientConnection? _link;
+        private IClientConnection? _connection;
         private bool _hasEnded;
 
         public void Begin(NodeId node)
         {
-            _link = workload._stage.Connect(node, this);
-            _link.Send(call: 1, BuildRequest(), request.Client.RandomSource.Draw(Latency));
+            _connection = workload._environment.Connect(node, this);
+            _connection.Send(call: 1, BuildRequest(), request.Client.RandomSource.Draw(Latency));
             // A node normally times a change out by itself, but a frozen node cannot, so the client has a timeout too.
-            workload._stage.ScheduleWake(workload._workload.Timeout.Ticks * 3 / 2, this);
+            workload._environment.ScheduleWake(workload._settings.Timeout.Ticks * 3 / 2, this);
         }
 
         public void OnAnswer(ClientAnswer answer, bool isLast)
@@ -133,7 +134,7 @@ internal sealed class StateWorkload : IClientWorkload
         public void OnWake()
         {
             if (_hasEnded) return;
-            _link?.EndCall(call: 1);
+            _connection?.EndCall(call: 1);
             Complete(EntryType.Info, "timeout");
         }
 
@@ -145,7 +146,7 @@ internal sealed class StateWorkload : IClientWorkload
             StateCondition[] conditions =
                 request.Function == KvFunction.Cas ? [new StateCondition(key, (ulong)_expectedRevision)] : [];
             return new ChangeState(
-                conditions, [EncodeValue(key, request.NewValue)], Once: "", workload._workload.Timeout);
+                conditions, [EncodeValue(key, request.NewValue)], Once: "", workload._settings.Timeout);
         }
 
         /// <summary>
@@ -179,7 +180,7 @@ internal sealed class StateWorkload : IClientWorkload
         {
             if (_hasEnded) return;
             _hasEnded = true;
-            _link?.Close();
+            _connection?.Close();
             workload.CompleteOperation(request, type, error);
         }
     }

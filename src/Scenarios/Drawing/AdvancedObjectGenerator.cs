@@ -43,16 +43,17 @@ internal sealed class AdvancedObjectGenerator
         }
 
         // The ids of the resources that were added above, after the groups.
-        string[] addedIds =
+        string[] addedResourceIds =
             [.. resources.OfType<YamlMapping>().Skip(groupIds.Length).Select(each => each.TextOf("id"))];
         return AddProperties(cluster)
             .Put("nodes", DrawNodes(cluster))
             .PutItems("resources", resources)
-            .Put("tags", new MappingBuilder().Add("tag", MappingBuilder.Words(groupIds.Take(2))).Mapping)
+            .Put("tags", new MappingBuilder().Add("tag", MappingBuilder.CreateSequence(groupIds.Take(2))).Mapping)
             .PutItems(
                 "constraints",
-                [.. dependencies.Constraints.Items, .. groupIds.Concat(addedIds).SelectMany(DrawPlacementConstraints),
-                    .. DrawSetConstraints(groupIds, addedIds)]);
+                [.. dependencies.Constraints.Items,
+                    .. groupIds.Concat(addedResourceIds).SelectMany(DrawPlacementConstraints),
+                    .. DrawSetConstraints(groupIds, addedResourceIds)]);
     }
 
     private static YamlMapping CreateMapping(params (string Key, string Value)[] entries) =>
@@ -119,12 +120,12 @@ internal sealed class AdvancedObjectGenerator
     /// <summary>
     /// Generates constraints on sets of resources. Resources depend only on earlier ones, so the orders have no cycle.
     /// </summary>
-    private IEnumerable<YamlNode> DrawSetConstraints(string[] groupIds, string[] addedIds)
+    private IEnumerable<YamlNode> DrawSetConstraints(string[] groupIds, string[] addedResourceIds)
     {
         // "t" is the template of t1 and t2, so this constraint keeps the two apart.
-        if (addedIds.Contains("t1"))
+        if (addedResourceIds.Contains("t1"))
             yield return CreateMapping(("colocation", "t with t"), ("score", _random.OneOf("-100", "-INFINITY")));
-        foreach (var id in addedIds)
+        foreach (var id in addedResourceIds)
         {
             // The prerequisite is nothing, the tag named "tag" (the first two groups), the last group, or a choice
             // between the first group (g1) and the last.

@@ -39,7 +39,7 @@ public sealed record ClusterDraw(
         return new ClusterGenerator(choices, shape).Draw(isPair);
     }
 
-    internal YamlMapping Write() => new MappingBuilder()
+    internal YamlMapping ToYaml() => new MappingBuilder()
         .Add(Key, new MappingBuilder()
             .Add("nodes", $"{LeastNodes}..{MostNodes}")
             .AddFlag("dependencies", HasDependencies)

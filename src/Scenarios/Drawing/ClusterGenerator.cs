@@ -30,14 +30,14 @@ internal sealed class ClusterGenerator(IChoices choices, ClusterDraw settings)
 
         // With HasAllObjects, the file also gets remote nodes, tickets, rules and so on. The remote nodes join the list
         // of names, from which the fence devices and resources are generated.
-        var objects = settings.HasAllObjects ? new AdvancedObjectGenerator(choices, names) : null;
-        if (objects is not null) names = objects.Nodes;
+        var advancedObjects = settings.HasAllObjects ? new AdvancedObjectGenerator(choices, names) : null;
+        if (advancedObjects is not null) names = advancedObjects.Nodes;
         cluster.Add("fencing", new FencingGenerator(choices, names, isTwoNode).Draw());
         var resources = new ResourceGenerator(choices, names).Draw();
 
         // Add the resources: with all advanced objects, or alone, or with clones and constraints.
-        if (objects is not null)
-            return objects.AddObjects(cluster.Mapping, new DependencyGenerator(choices, resources));
+        if (advancedObjects is not null)
+            return advancedObjects.AddObjects(cluster.Mapping, new DependencyGenerator(choices, resources));
         if (!settings.HasDependencies) return cluster.Add("resources", resources).Mapping;
         var dependencies = new DependencyGenerator(choices, resources);
         return cluster

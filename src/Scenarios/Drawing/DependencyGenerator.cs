@@ -40,7 +40,7 @@ internal sealed class DependencyGenerator
             clone.AddFlag("promotable", true);
         }
 
-        var entry = new YamlEntry(MappingBuilder.Word("clone"), clone.Mapping);
+        var entry = new YamlEntry(MappingBuilder.CreateScalar("clone"), clone.Mapping);
         return resource with { Entries = [.. resource.Entries, entry] };
     }
 

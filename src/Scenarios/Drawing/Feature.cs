@@ -42,7 +42,7 @@ internal sealed record Feature(string Name, int OneIn, Action<ScenarioDraft> Add
 
     /// <summary>Creates a feature that sets a cluster property to one of these values.</summary>
     public static Feature ForProperty(string key, int oneIn, params string[] values) =>
-        new(key, oneIn, draft => draft.SetProperty(key, draft.OneOf(values)));
+        new(key, oneIn, draft => draft.SetProperty(key, draft.ChooseOneOf(values)));
 
     public bool IsCompatibleWith(Feature other) => !Excludes.Contains(other.Name) && !other.Excludes.Contains(Name);
 }

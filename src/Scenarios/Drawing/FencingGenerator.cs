@@ -27,7 +27,7 @@ internal sealed class FencingGenerator(IChoices choices, string[] nodes, bool is
     private YamlMapping DrawDevice(string id, MappingBuilder delays, string? target = null)
     {
         var device = new MappingBuilder().Add("id", id).Add("agent", "sim:power-switch");
-        if (target is not null) device.Add("targets", MappingBuilder.Words([target]));
+        if (target is not null) device.Add("targets", MappingBuilder.CreateSequence([target]));
         var shortestPowerOff = TimeSpan.FromMilliseconds(_random.OneOf(200, 500, 1000));
         return device
             .AddSpan("off-takes",

@@ -38,7 +38,7 @@ internal sealed class ScenarioDraft
             feature.Add(this);
         }
 
-        if (HasAllObjects && CutsStorage) RemoveAddressesOfBundles();
+        if (HasAdvancedObjects && CutsStorage) RemoveAddressesOfBundles();
     }
 
     public YamlMapping File { get; private set; }
@@ -64,9 +64,9 @@ internal sealed class ScenarioDraft
     /// Whether the cluster has the options of <see cref="AdvancedObjectGenerator"/>, which may need fencing and quorum.
     /// Such a cluster is recognized by its <c>tags</c>.
     /// </summary>
-    public bool HasAllObjects => Cluster.Find("tags") is not null;
+    public bool HasAdvancedObjects => Cluster.Find("tags") is not null;
 
-    public bool IsPair => GetSection(Cluster, "quorum").FlagOf("two-node") == true;
+    public bool IsTwoNode => GetSection(Cluster, "quorum").FlagOf("two-node") == true;
 
     /// <summary>Whether a fence device cuts the storage of a node, and leaves it running.</summary>
     public bool CutsStorage =>
@@ -95,7 +95,7 @@ internal sealed class ScenarioDraft
         Cluster.ItemsOf("resources").OfType<YamlMapping>().Any(each => each.TextOf("id") == id);
 
     /// <summary>Chooses an item at random. Listing an item several times makes it more likely.</summary>
-    public string OneOf(params ReadOnlySpan<string> items) => _random.OneOf(items);
+    public string ChooseOneOf(params ReadOnlySpan<string> items) => _random.OneOf(items);
 
     /// <summary>Returns a value from a section of the cluster; empty if it is not set.</summary>
     public string GetSetting(string section, string key) => GetSection(Cluster, section).TextOf(key);

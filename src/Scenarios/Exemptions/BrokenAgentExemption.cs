@@ -24,9 +24,9 @@ internal static class BrokenAgentExemption
 
     /// <summary>
     /// Excuses, for invariant L8 (no-false-ok), an outage that the cluster has not reported because the agent was
-    /// faulty until recently. <paramref name="brokenAt"/> is the last time at which the agent was faulty. The cluster
-    /// must have noticed only what happened before <paramref name="noticeCutoff"/>.
+    /// faulty until recently. <paramref name="lastFaultyAt"/> is the last time at which the agent was faulty. The
+    /// cluster must have noticed only what happened before <paramref name="noticeCutoff"/>.
     /// </summary>
-    public static bool ExcusesHealth(ITruth truth, long? brokenAt, long noticeCutoff) =>
-        brokenAt > noticeCutoff && truth.Exempts(Definition);
+    public static bool ExcusesHealth(ITruth truth, long? lastFaultyAt, long noticeCutoff) =>
+        lastFaultyAt > noticeCutoff && truth.Exempts(Definition);
 }

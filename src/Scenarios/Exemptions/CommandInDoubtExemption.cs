@@ -49,6 +49,6 @@ internal static class CommandInDoubtExemption
     /// For invariant L1 (converges): excuses the simulated operator for skipping an enable or disable of a resource
     /// that is being removed. An enable would start a resource that no node could stop after the removal.
     /// </summary>
-    public static bool ExcusesOmission(ITruth truth, OperatorAction action, bool isBeingRemoved) =>
+    public static bool ExcusesSkippedCommand(ITruth truth, OperatorAction action, bool isBeingRemoved) =>
         action is OperatorAction.Enable or OperatorAction.Disable && isBeingRemoved && truth.Exempts(Definition, "L1");
 }

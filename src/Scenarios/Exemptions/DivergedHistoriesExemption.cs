@@ -30,5 +30,5 @@ internal static class DivergedHistoriesExemption
     /// Returns whether the healthy nodes are excused for not having formed one view, because they wait for the
     /// operator's choice. If so, the use of the exemption is counted.
     /// </summary>
-    public static bool ExcusesAbsence(ITruth truth) => BlocksRecovery(truth) && truth.Exempts(Definition);
+    public static bool ExcusesMissingCommonView(ITruth truth) => BlocksRecovery(truth) && truth.Exempts(Definition);
 }

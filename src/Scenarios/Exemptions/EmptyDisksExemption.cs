@@ -21,7 +21,7 @@ internal static class EmptyDisksExemption
 
     /// <summary>Excuses a core that has formed one view but has no quorum.</summary>
     public static bool Excuses(ITruth truth, NodeSet core) =>
-        (LacksQuorumFromNodesWithData(truth, core, joined: core) || NeedsFirstJoin(truth, core))
+        (LacksQuorumFromNodesWithData(truth, core, countedNodes: core) || NeedsFirstJoin(truth, core))
         && truth.Exempts(Definition);
 
     /// <summary>Excuses a core that has not formed one view, because some of its nodes wait outside the view.</summary>
@@ -29,11 +29,11 @@ internal static class EmptyDisksExemption
         MayWaitForDegradedMember(truth, core, degraded) && truth.Exempts(Definition);
 
     /// <summary>
-    /// Returns whether the core lacks quorum when only the nodes that are in <paramref name="joined"/> and have kept
-    /// their disks are counted. A node that has lost its disk has forgotten what it agreed to. Its vote does not count
-    /// until it has learnt that again from a majority of the other nodes.
+    /// Returns whether the core lacks quorum when only the nodes that are in <paramref name="countedNodes"/> and have
+    /// kept their disks are counted. A node that has lost its disk has forgotten what it agreed to. Its vote does not
+    /// count until it has learnt that again from a majority of the other nodes.
     /// </summary>
-    private static bool LacksQuorumFromNodesWithData(ITruth truth, NodeSet core, NodeSet joined)
+    private static bool LacksQuorumFromNodesWithData(ITruth truth, NodeSet core, NodeSet countedNodes)
     {
         var nodesWithData = NodeSet.Empty;
         foreach (var node in core)
@@ -46,7 +46,7 @@ internal static class EmptyDisksExemption
             if (!isNewlyAdded) nodesWithData += node;
         }
 
-        nodesWithData &= joined;
+        nodesWithData &= countedNodes;
         // ExpectedWinners predicts which nodes get quorum under zones, or under a quorum rule such as a witness. It is
         // null if the cluster has neither.
         var expectedWinners = truth.Exemptions.Quorums.ExpectedWinners;
@@ -69,15 +69,16 @@ internal static class EmptyDisksExemption
     private static bool MayWaitForDegradedMember(ITruth truth, NodeSet core, NodeSet degraded)
     {
         var quorateNodes = core.Where(truth.Quorate);
-        var joined = truth.Exemptions.Quorums.HadQuorum;
-        if (truth is not IServiceTruth exact || degraded.Where(exact.IsDegraded).IsEmpty || quorateNodes.IsEmpty)
+        var nodesThatHadQuorum = truth.Exemptions.Quorums.HadQuorum;
+        if (truth is not IServiceTruth serviceTruth || degraded.Where(serviceTruth.IsDegraded).IsEmpty
+            || quorateNodes.IsEmpty)
             return false;
 
         // The view consists of the core's quorate nodes and the degraded nodes, and the former alone are no majority.
         var needsDegradedMembers = truth.ViewOf(quorateNodes.Lowest)?.Nodes == (quorateNodes | degraded)
             && !VoteMajority.IsHeldBy(quorateNodes, truth.Cluster);
         var nodesOutsideView = core - quorateNodes;
-        var nodesWithVote = joined - exact.ReplacedDisks;
+        var nodesWithVote = nodesThatHadQuorum - serviceTruth.ReplacedDisks;
         return needsDegradedMembers && !nodesOutsideView.Overlaps(nodesWithVote);
     }
 
@@ -86,11 +87,11 @@ internal static class EmptyDisksExemption
     /// </summary>
     private static bool NeedsFirstJoin(ITruth truth, NodeSet core)
     {
-        var joined = core.Where(node => HasBegunToJoin(truth, node));
+        var joiningOrJoined = core.Where(node => HasBegunToJoin(truth, node));
         // A node has begun to join once it has its first log entries, but it votes only when it has caught up.
-        var voting = joined - core.Where(node => IsNewcomerCatchingUp(truth, node));
+        var voting = joiningOrJoined - core.Where(node => IsNewcomerCatchingUp(truth, node));
         // If no node has begun to join, all are new, and together they create the cluster.
-        if (joined.IsEmpty || voting == core) return false;
+        if (joiningOrJoined.IsEmpty || voting == core) return false;
 
         // If all nodes of the cluster are present, every vote counts.
         var areAllNodesPresent = core == truth.Cluster.MemberNodes - truth.RemovedNodes;
@@ -102,8 +103,8 @@ internal static class EmptyDisksExemption
     /// directory. In the lab, and at protocol levels without such evidence, it returns whether the node has had quorum.
     /// </summary>
     private static bool HasBegunToJoin(ITruth truth, NodeId node) =>
-        truth.ViewOf(node) is { Level: >= FeatureLevel.Identity } view && truth is IServiceTruth exact
-            ? exact.HasEvidenceOfCluster(node) || !view.Newcomers.Contains(node)
+        truth.ViewOf(node) is { Level: >= FeatureLevel.Identity } view && truth is IServiceTruth serviceTruth
+            ? serviceTruth.HasEvidenceOfCluster(node) || !view.Newcomers.Contains(node)
             : truth.Exemptions.Quorums.HadQuorum.Contains(node);
 
     private static bool IsNewcomerCatchingUp(ITruth truth, NodeId node) =>

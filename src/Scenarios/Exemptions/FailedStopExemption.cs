@@ -45,7 +45,8 @@ internal static class FailedStopExemption
     /// <summary>
     /// For invariant S16 (one-site): returns whether a failed stop may have left the resource running on that node.
     /// </summary>
-    public static bool Covers(ITruth site, Resource resource, NodeId node) => site.MayBeStuck(resource.Index, node);
+    public static bool MayStillRunAfterFailedStop(ITruth site, Resource resource, NodeId node) =>
+        site.MayBeStuck(resource.Index, node);
 
     /// <summary>
     /// For invariant L7 (site-fails-over): returns whether no site need hold a revoked ticket yet. That is so while a
@@ -54,7 +55,8 @@ internal static class FailedStopExemption
     public static bool ExcusesRevokedLease(ITruth truth, ITruth site)
     {
         var quorateWithFailedStop = (site.Cluster.AllNodes - site.RemovedNodes)
-            .Where(node => site.Quorate(node) && site.Cluster.Resources.Any(each => Covers(site, each, node)));
+            .Where(node =>
+                site.Quorate(node) && site.Cluster.Resources.Any(each => MayStillRunAfterFailedStop(site, each, node)));
         // Exempts records the use of the exemption, so it is called last.
         return !quorateWithFailedStop.IsEmpty && truth.Exempts(Definition);
     }

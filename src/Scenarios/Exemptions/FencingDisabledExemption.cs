@@ -14,5 +14,5 @@ internal static class FencingDisabledExemption
         "Fencing is disabled, and the resource or a tied one is still active on a node outside the core.");
 
     public static bool BlocksRecovery(RecoveryContext recovery, List<Resource> tiedResources) =>
-        !recovery.Truth.Cluster.Properties.FencingEnabled && recovery.IsAnyActiveOutside(tiedResources);
+        !recovery.Truth.Cluster.Properties.FencingEnabled && recovery.IsAnyActiveOutsideCore(tiedResources);
 }

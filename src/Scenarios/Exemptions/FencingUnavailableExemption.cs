@@ -66,18 +66,18 @@ internal static class FencingUnavailableExemption
     private static bool CannotFence(ITruth truth, NodeSet core, FencingDevice device, NodeSet targets)
     {
         if (targets.IsEmpty) return false;
-        if (truth is not IServiceTruth exact) return !truth.IsDeviceHealthy(device.Index);
+        if (truth is not IServiceTruth simulatorTruth) return !truth.IsDeviceHealthy(device.Index);
         var members = core - truth.RemoteNodes;
         // A heuristic is a test that a member must pass before it may fence. A member that is unplugged from the
         // network fails the test, so nobody can fence if all members are unplugged.
-        if (device.IsHeuristic && exact.Unplugged.Contains(members)) return true;
+        if (device.IsHeuristic && simulatorTruth.Unplugged.Contains(members)) return true;
         return !targets.Where(HasFailingRequester).IsEmpty;
 
         bool HasFailingRequester(NodeId target)
         {
             // A node resets itself by its watchdog or poison pill, so a fault on its own side counts too.
             var requesters = device.IsWatchdog ? members + target : members;
-            return !requesters.Where(requester => exact.FailsRequest(device.Index, requester, target)).IsEmpty;
+            return !requesters.Where(requester => simulatorTruth.FailsRequest(device.Index, requester, target)).IsEmpty;
         }
     }
 
@@ -87,10 +87,10 @@ internal static class FencingUnavailableExemption
     /// </summary>
     private static bool CannotUnfence(ITruth truth, NodeSet core, FencingDevice device)
     {
-        if (truth is not IServiceTruth exact) return !truth.IsDeviceHealthy(device.Index);
+        if (truth is not IServiceTruth simulatorTruth) return !truth.IsDeviceHealthy(device.Index);
         // A node requests its own unfencing, so it is both the requester and the target below.
-        var awaitingUnfencing = (core & device.Targets) - exact.NodesKnownUnfenced.Where(truth.HasStorage);
-        return !awaitingUnfencing.Where(node => exact.FailsRequest(device.Index, node, node)).IsEmpty;
+        var awaitingUnfencing = (core & device.Targets) - simulatorTruth.NodesKnownUnfenced.Where(truth.HasStorage);
+        return !awaitingUnfencing.Where(node => simulatorTruth.FailsRequest(device.Index, node, node)).IsEmpty;
     }
 
     /// <summary>

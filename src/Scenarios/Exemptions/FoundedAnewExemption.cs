@@ -32,12 +32,12 @@ internal static class FoundedAnewExemption
 
     /// <summary>
     /// Excuses, for invariant S4 (view-agreement), a view whose protocol level is too new for the node
-    /// <paramref name="absent"/>, which is outside the view. Founders with empty disks begin at their newest level,
+    /// <paramref name="absentNode"/>, which is outside the view. Founders with empty disks begin at their newest level,
     /// because they learn of an older node only when a node with data joins them (scenario
     /// <c>a-majority-on-new-disks-founds-a-cluster-at-its-own-level</c>).
     /// </summary>
     /// <remarks><paramref name="founding"/> has the protocol level and the founders of the last founding.</remarks>
     public static bool ExcusesUnsupportedLevel(
-        ITruth truth, View view, NodeId absent, (int Level, NodeSet By) founding) =>
-        view.Level == founding.Level && !founding.By.Contains(absent) && Excuses(truth);
+        ITruth truth, View view, NodeId absentNode, (int Level, NodeSet By) founding) =>
+        view.Level == founding.Level && !founding.By.Contains(absentNode) && Excuses(truth);
 }

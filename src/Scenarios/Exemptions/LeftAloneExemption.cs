@@ -35,28 +35,30 @@ internal sealed class LeftAloneExemption(IServiceTruth truth)
 
     /// <summary>
     /// Excuses, for invariant S17 (constraints-hold), an action that breaks a constraint because
-    /// <paramref name="other"/>, the constraint's other resource, could not first be stopped or demoted on
+    /// <paramref name="otherResource"/>, the constraint's other resource, could not first be stopped or demoted on
     /// <paramref name="node"/>.
     /// </summary>
-    /// <param name="files">The configurations that some node may still have.</param>
+    /// <param name="possibleConfigurations">The configurations that some node may still have.</param>
     public bool Excuses(
-        StartedAction startedAction, ResourceInRole other, NodeId node, IEnumerable<ClusterConfiguration> files)
+        StartedAction startedAction, ResourceInRole otherResource, NodeId node,
+        IEnumerable<ClusterConfiguration> possibleConfigurations)
     {
         var cluster = truth.Cluster;
-        var group = cluster.Groups[cluster.FindGroupWith(cluster.Resources[other.Resource].Id)];
+        var group = cluster.Groups[cluster.FindGroupWith(cluster.Resources[otherResource.Resource].Id)];
         // The other resource also counts as failed if a later member of its group may have failed to stop, because the
         // members of a group stop in reverse order.
-        var hasFailed = truth.Resource(other.Resource).HasFailedIn(node, truth.LifeOf(node))
-            || group.Members.Any(each => each.Index > other.Resource && truth.MayBeStuck(each.Index, node));
+        var hasFailed = truth.Resource(otherResource.Resource).HasFailedIn(node, truth.LifeOf(node))
+            || group.Members.Any(each => each.Index > otherResource.Resource && truth.MayBeStuck(each.Index, node));
         var isStopOrDemotion = startedAction.Action is AgentAction.Stop or AgentAction.Demote;
 
         // A failure of the other resource is usually an excuse. The exception: the other resource is unpromoted, and
         // the action stops or demotes its prerequisite on the same node. Even then the failure is an excuse if the
         // cluster has arbitrated tickets, because the end of a ticket's lease may have forced the action.
-        var removesLocalPrerequisite = isStopOrDemotion && node == startedAction.Node && !other.IsPromoted;
+        var removesLocalPrerequisite = isStopOrDemotion && node == startedAction.Node && !otherResource.IsPromoted;
         var doesFailureExcuse = !removesLocalPrerequisite || cluster.ArbitratedTickets.Count > 0;
         var isLeftAlone =
-            truth.MayBeUnmanagedOn(group.Index, node) || files.Any(file => file.Properties.MaintenanceMode)
+            truth.MayBeUnmanagedOn(group.Index, node)
+                || possibleConfigurations.Any(file => file.Properties.MaintenanceMode)
             || IsFrozenByTicket(group) || (hasFailed && doesFailureExcuse);
         return isLeftAlone && truth.Exempts(Definition);
     }

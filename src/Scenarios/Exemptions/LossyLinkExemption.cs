@@ -30,10 +30,10 @@ internal sealed class LossyLinkExemption(IExactTruth truth)
     /// Excuses the fencing of a target that recently could not be told apart from the other end of a link, unless the
     /// fencing of that end was requested too. Remembers the target for <see cref="IsOtherEndOfFencedLink"/>.
     /// </summary>
-    public bool Excuses(NodeId target)
+    public bool TryExcuseFencing(NodeId target)
     {
         var indistinguishableEnds = truth.Cluster.AllNodes.Where(
-            other => WereRecentlyIndistinguishable(target, other) && !WasFencingRequested(other));
+            other => WereRecentlyIndistinguishable(target, other) && !WasFencingRecentlyRequested(other));
         if (indistinguishableEnds.IsEmpty) return false;
 
         // This call counts a use of the exemption, so it comes last. It fails if the exemption is not allowed.
@@ -62,6 +62,6 @@ internal sealed class LossyLinkExemption(IExactTruth truth)
     private bool WereRecentlyIndistinguishable(NodeId target, NodeId other) =>
         truth.LookedAlikeAt(target, other) is { } lastTime && !truth.HasLastedLongEnough(lastTime);
 
-    private bool WasFencingRequested(NodeId node) => truth.Fencing.Entries.Any(
+    private bool WasFencingRecentlyRequested(NodeId node) => truth.Fencing.Entries.Any(
         entry => entry.Kind == FencingKind.Asked && entry.Target == node && !truth.HasLastedLongEnough(entry.Time));
 }

@@ -23,8 +23,8 @@ internal static class NotAdmittedExemption
     /// Excuses, for invariant L5 (no-needless-demotion), the demotion of a primary on a node that is not admitted to
     /// start its dependents.
     /// </summary>
-    /// <param name="tiedGroups">The primary's group, and the groups that colocations and orders join to it.</param>
+    /// <param name="relatedGroups">The primary's group, and the groups that colocations and orders join to it.</param>
     public static bool ExcusesDemotion(
-        ITruth truth, NodeChangeTracker causes, List<ResourceGroup> tiedGroups, NodeId node) =>
-        tiedGroups.Count > 1 && causes.Unfenceable.Contains(node) && truth.Exempts(Definition);
+        ITruth truth, NodeChangeTracker causes, List<ResourceGroup> relatedGroups, NodeId node) =>
+        relatedGroups.Count > 1 && causes.Unfenceable.Contains(node) && truth.Exempts(Definition);
 }

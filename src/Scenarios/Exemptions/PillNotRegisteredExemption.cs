@@ -22,7 +22,7 @@ internal static class PillNotRegisteredExemption
     /// <summary>Returns whether the recovery waits for the fencing of a node that no pill can fence.</summary>
     public static bool BlocksRecovery(RecoveryContext recovery) =>
         recovery.Truth is IExactTruth truth && truth.Cluster.Properties.FencingEnabled
-        && (NeedsPillForUnstarted(truth, recovery) || LacksRegistration(truth, recovery));
+        && (NeedsPillForNeverJoinedNode(truth, recovery) || LacksRegistration(truth, recovery));
 
     /// <summary>The nodes that get no resources, because a fault of the disk keeps them from registering.</summary>
     public static NodeSet FindExemptNodes(ITruth truth) => truth is IExactTruth exact
@@ -43,13 +43,13 @@ internal static class PillNotRegisteredExemption
     /// <summary>
     /// Returns whether startup fencing waits for a node that has never joined, and has never read its pills.
     /// </summary>
-    private static bool NeedsPillForUnstarted(IExactTruth truth, RecoveryContext recovery)
+    private static bool NeedsPillForNeverJoinedNode(IExactTruth truth, RecoveryContext recovery)
     {
         if (!truth.Cluster.Properties.StartupFencing) return false;
         // recovery.Core is the set of healthy nodes that are expected to run the resources.
         var neverJoined = truth.Cluster.AllNodes - truth.RemovedNodes - recovery.Core - truth.Exemptions.Quorums.Joined;
         var unfenceable =
-            neverJoined.Where(node => !recovery.IsConfirmedByOperator(node) && HasOnlyUnreadPill(truth, node));
+            neverJoined.Where(node => !recovery.IsConfirmedByOperator(node) && HasOnlyUnreadPills(truth, node));
         return !unfenceable.IsEmpty;
     }
 
@@ -57,7 +57,7 @@ internal static class PillNotRegisteredExemption
     /// Returns whether all the node's fence devices are poison pills whose disks it has never read. A kdump device is
     /// ignored, because a node that has never started sends no crash dump.
     /// </summary>
-    private static bool HasOnlyUnreadPill(IExactTruth truth, NodeId node)
+    private static bool HasOnlyUnreadPills(IExactTruth truth, NodeId node)
     {
         var devices = truth.Cluster.Fencing.Where(device => device.Targets.Contains(node) && !device.IsKdump).ToList();
         return devices.Count > 0

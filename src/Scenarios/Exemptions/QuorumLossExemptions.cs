@@ -19,21 +19,21 @@ internal sealed class QuorumLossExemptions(IServiceTruth truth)
     private readonly Exemption?[] _exemptionByNode = new Exemption?[truth.Cluster.Nodes.Count];
 
     /// <summary>
-    /// Records the healthy nodes that cannot reach an unhealthy node which other healthy nodes still reach. If n1 cannot
-    /// reach n3 but n2 can, then n2 and n3 may form a view without n1, and n1 loses its quorum.
+    /// Records the healthy nodes that cannot reach an unhealthy node which other healthy nodes still reach. If n1
+    /// cannot reach n3 but n2 can, then n2 and n3 may form a view without n1, and n1 loses its quorum.
     /// </summary>
     public void RecordBrokenLinks(NodeSet healthy)
     {
-        foreach (var other in truth.Cluster.AllNodes - healthy)
+        foreach (var unhealthyNode in truth.Cluster.AllNodes - healthy)
         {
-            if (!truth.IsUp(other)) continue;
-            var unreachableNodes = NodeSet.Empty;
+            if (!truth.IsUp(unhealthyNode)) continue;
+            var nodesWithoutContact = NodeSet.Empty;
             foreach (var node in healthy)
-                if (!truth.AreInContact(node, other))
-                    unreachableNodes += node;
+                if (!truth.AreInContact(node, unhealthyNode))
+                    nodesWithoutContact += node;
             // A node that reaches no healthy node is simply cut off, and cannot keep one of them out of the view.
-            if (unreachableNodes == healthy) continue;
-            foreach (var node in unreachableNodes) _linkBrokenAt[node.Index] = truth.Now;
+            if (nodesWithoutContact == healthy) continue;
+            foreach (var node in nodesWithoutContact) _linkBrokenAt[node.Index] = truth.Now;
         }
     }
 
@@ -42,7 +42,8 @@ internal sealed class QuorumLossExemptions(IServiceTruth truth)
     /// <returns>False if no exemption covers the loss.</returns>
     public bool TryExplain(NodeId node, bool hasRestarted, NodeSet healthy)
     {
-        if (FindApplicable(node, hasRestarted, healthy).FirstOrDefault(truth.Exemptions.Allows) is not { } exemption)
+        if (FindApplicable(node, hasRestarted, healthy)
+            .FirstOrDefault(truth.Exemptions.WouldGrant) is not { } exemption)
             return false;
         _exemptionByNode[node.Index] = exemption;
         return true;

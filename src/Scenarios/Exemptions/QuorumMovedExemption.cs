@@ -15,14 +15,14 @@ internal static class QuorumMovedExemption
 
     /// <summary>
     /// For invariant L1 (converges): returns whether it is excused that none of the healthy nodes that should form the
-    /// cluster (<paramref name="core"/>) has quorum.
+    /// cluster (<paramref name="healthyNodes"/>) has quorum.
     /// </summary>
-    public static bool Excuses(ITruth truth, NodeSet core)
+    public static bool Excuses(ITruth truth, NodeSet healthyNodes)
     {
-        var hasAnyQuorum = !core.Where(truth.Quorate).IsEmpty;
+        var hasAnyQuorum = !healthyNodes.Where(truth.Quorate).IsEmpty;
         if (hasAnyQuorum) return false;
         // ExpectedWinners predicts which nodes get quorum under the quorum rules. Without it, nothing is excused.
-        var mayLackQuorum = truth.Exemptions.Quorums.ExpectedWinners?.MustGetQuorum(core) == false;
+        var mayLackQuorum = truth.Exemptions.Quorums.ExpectedWinners?.MustGetQuorum(healthyNodes) == false;
         return mayLackQuorum && truth.Exempts(Definition);
     }
 

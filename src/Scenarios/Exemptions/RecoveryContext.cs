@@ -23,13 +23,13 @@ internal sealed class RecoveryContext(
     /// <summary>Finds the nodes on which a resource can run.</summary>
     public RunnableNodes Runnable => runnable;
 
-    public NodeSet MayHoldLock => mayHoldLock;
+    public NodeSet PossibleShutdownLockHolders => mayHoldLock;
 
     /// <summary>A node of the core that is not remote.</summary>
     public NodeId FirstMember => (core - truth.RemoteNodes).Lowest;
 
     /// <summary>Whether one of the resources is active on a node outside the core.</summary>
-    public bool IsAnyActiveOutside(List<Resource> resources) =>
+    public bool IsAnyActiveOutsideCore(List<Resource> resources) =>
         resources.Exists(each => !core.Contains(truth.ActiveOn(each.Index)));
 
     /// <summary>

@@ -92,7 +92,7 @@ internal sealed class RecoveryExemptions(RecoveryContext recovery)
         {
             // Allows only asks whether the exemption is permitted. Grant also counts it against the run, so Grant is
             // called only once the requirement is met.
-            if (!nodes.Overlaps(exemptNodes) || !_truth.Exemptions.Allows(exemption)) continue;
+            if (!nodes.Overlaps(exemptNodes) || !_truth.Exemptions.WouldGrant(exemption)) continue;
             nodes -= exemptNodes;
             usedExemptions.Add(exemption);
             var isMet = nodes.IsEmpty || findMissing(nodes) is null;
@@ -116,9 +116,10 @@ internal sealed class RecoveryExemptions(RecoveryContext recovery)
         {
             // L11 demands service even with a faulty agent, so that exemption normally does not count. It counts only
             // if start failures are not fatal, because the start is then retried on the same node forever.
-            var mustSurvive =
+            var isExemptionIgnored =
                 exemption == BrokenAgentExemption.Definition && _truth.Cluster.Properties.StartFailureIsFatal;
-            if (mustSurvive || !nodes.Overlaps(exemptNodes) || !_truth.Exemptions.Allows(exemption)) continue;
+            if (isExemptionIgnored || !nodes.Overlaps(exemptNodes) || !_truth.Exemptions.WouldGrant(exemption))
+                continue;
             nodes -= exemptNodes;
             usedExemptions.Add(exemption);
         }
@@ -134,9 +135,9 @@ internal sealed class RecoveryExemptions(RecoveryContext recovery)
     {
         var applicable =
             from resourceGroup in groups
-            let nodes = recovery.Runnable.FindForGroup(resourceGroup)
+            let runnableNodes = recovery.Runnable.FindForGroup(resourceGroup)
             from each in ForRole(resourceGroup, recovery.Core, Role.Started)
-            where SiteExemptions.Contains(each.Why) && CoversGroup(each.Why, each.Nodes, nodes)
+            where SiteExemptions.Contains(each.Why) && CoversGroup(each.Why, each.Nodes, runnableNodes)
             select each.Why;
         // Exempts counts the first applicable exemption against the run.
         return home.Exempts(applicable.FirstOrDefault());

@@ -42,7 +42,7 @@ internal static class ReplicatedStateLostExemption
     /// nodes may never get it. <c>Agreed</c> is the revision of a cluster file.
     /// </summary>
     public static NodeSet FindExemptNodes(ITruth truth, NodeSet nodes) =>
-        truth is IServiceTruth { MayHaveLostState: true } exact
-            ? nodes.Where(node => exact.FileOn(node).Agreed != truth.Cluster.Agreed)
+        truth is IServiceTruth { MayHaveLostState: true } serviceTruth
+            ? nodes.Where(node => serviceTruth.FileOn(node).Agreed != truth.Cluster.Agreed)
             : NodeSet.Empty;
 }

@@ -20,7 +20,7 @@ internal static class ShutdownLockExemption
         var leaving = truth.Cluster.Properties.ShutdownLock ? truth.Exemptions.Commands.Leaving : NodeSet.Empty;
         var healthyNodes = recovery.Core;
         // A lock may be held by a node that has already left, or by a healthy node that is leaving now.
-        var lockHolders = (recovery.MayHoldLock - healthyNodes) | (healthyNodes & leaving);
+        var lockHolders = (recovery.PossibleShutdownLockHolders - healthyNodes) | (healthyNodes & leaving);
         return group.CloneOptions is null
             && group.Members.Any(each => truth.Resource(each.Index).StartedOn.Overlaps(lockHolders));
     }

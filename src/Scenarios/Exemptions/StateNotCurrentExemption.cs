@@ -43,7 +43,7 @@ internal static class StateNotCurrentExemption
         if (!MayLackCommits(recovery)) return false;
 
         // The last node of a pair starts nothing at all if it has not caught up since it met its peer.
-        if (truth.Exemptions.ReplicaLag.IsLastAndBehind(truth, recovery.FirstMember)) return true;
+        if (truth.Exemptions.ReplicaLag.IsAloneInPairAndBehind(truth, recovery.FirstMember)) return true;
         return tiedGroups.Exists(group => NeedsReplicatedState(truth.Cluster, group));
     }
 
@@ -73,11 +73,11 @@ internal static class StateNotCurrentExemption
     private static bool MayLackPromotionScore(RecoveryContext recovery, ResourceGroup group, NodeId node)
     {
         var truth = recovery.Truth;
-        var peer = truth.Cluster.MemberNodes - recovery.Core;
-        if (!HolderExemptions.IsUnfencedPair(truth.Cluster) || peer.Count != 1) return false;
+        var lostPeers = truth.Cluster.MemberNodes - recovery.Core;
+        if (!HolderExemptions.IsUnfencedPair(truth.Cluster) || lostPeers.Count != 1) return false;
         // Once an operator has confirmed that the peer is off, the survivor can commit again.
-        if (recovery.IsConfirmedByOperator(peer.Lowest)) return false;
-        if (truth.TroubledSince(peer.Lowest) is not { } lostAt) return false;
+        if (recovery.IsConfirmedByOperator(lostPeers.Lowest)) return false;
+        if (truth.TroubledSince(lostPeers.Lowest) is not { } lostAt) return false;
 
         // Look for an instance that still runs, and that started after the peer was lost or at most one token timeout
         // before. Each interval is one run of the resource on a node, and its end (Until) is negative while it lasts.

@@ -31,10 +31,10 @@ internal static class SurplusCopyExemption
         // A running node can count as off in two ways. Either no member has seen it (the time is -1 if that has never
         // occurred), or a recovery of the cluster has declared it lost, and it has had quorum since.
         var wasUnseenNodeAssumedOff = history.UnseenNodes.WronglyAssumedOffAt >= 0;
-        var wasRunningNodeCountedOff = wasUnseenNodeAssumedOff || history.Quorums.HaveLostNodesServed;
+        var wasRunningNodeCountedOff = wasUnseenNodeAssumedOff || history.Quorums.HaveLostNodesHadQuorum;
 
         // IsDamaged is set once an invariant has been violated under an exemption, or a commit has been lost.
         var hasExcusedDamage = history.ReplicaLag.IsDamaged;
-        return hasExcusedDamage && wasRunningNodeCountedOff && recovery.IsAnyActiveOutside(tiedResources);
+        return hasExcusedDamage && wasRunningNodeCountedOff && recovery.IsAnyActiveOutsideCore(tiedResources);
     }
 }

@@ -70,10 +70,11 @@ internal static class SurvivorGivenUpExemption
     /// <param name="wasForced">Whether an operator has previously forced a promotion of that resource.</param>
     public static bool ExcusesLostWrites(IServiceTruth truth, DataPromotion promotion, bool wasForced) =>
         Excuses(
-            truth, promotion.IsStatusDiscardedByOperator || IsLoneWriterGivenUp(truth, promotion.Resource, wasForced));
+            truth,
+            promotion.IsStatusDiscardedByOperator || IsSoleSurvivorGivenUp(truth, promotion.Resource, wasForced));
 
     /// <summary>Returns whether a copy may lack writes because a sole survivor was given up.</summary>
-    private static bool IsLoneWriterGivenUp(IServiceTruth truth, int resource, bool wasForced)
+    private static bool IsSoleSurvivorGivenUp(IServiceTruth truth, int resource, bool wasForced)
     {
         var quorums = truth.Exemptions.Quorums;
         if (!quorums.WasSoleSurvivorConfirmedOff) return false;

@@ -59,17 +59,17 @@ internal sealed class TicketUsageTracker(ITruth truth)
     public List<(string What, Exemption? Why)> ListUses(IServiceTruth site, ArbitratedTicket ticket)
     {
         if (site.Tickets is not { } tickets) return [];
-        var slowClock = _slowClock.Covers(site, ticket) ? SlowLeaseClockExemption.Definition : null;
+        var slowClockExemption = _slowClock.Covers(site, ticket) ? SlowLeaseClockExemption.Definition : null;
         // A site has the time 'acquire-after' to stop its resources. A daemon that was unresponsive at any point in the
         // last such period may have been unable to stop them.
-        var stopsDueSince = truth.Now - ticket.AcquireAfter.Ticks;
+        var stopPeriodStart = truth.Now - ticket.AcquireAfter.Ticks;
         return
         [
             .. from node in tickets.GetHolders(ticket.Id)
-               select ($"{site.Cluster.NameOf(node)} holds the lease", slowClock ?? FindLeaseExemption(node)),
+               select ($"{site.Cluster.NameOf(node)} holds the lease", slowClockExemption ?? FindLeaseExemption(node)),
             .. from instance in FindRunningInstances(site, ticket.Id)
                select ($"{site.Cluster.NameOf(instance.Node)} runs {instance.Resource.Id}",
-                   slowClock ?? FindInstanceExemption(instance.Resource, instance.Node, instance.Since)),
+                   slowClockExemption ?? FindInstanceExemption(instance.Resource, instance.Node, instance.Since)),
         ];
 
         Exemption? FindLeaseExemption(NodeId node) =>
@@ -77,9 +77,11 @@ internal sealed class TicketUsageTracker(ITruth truth)
 
         Exemption? FindInstanceExemption(Resource resource, NodeId node, long since)
         {
-            if (FrozenNodeExemption.Covers(tickets, node, Math.Max(since, stopsDueSince)))
+            if (FrozenNodeExemption.Covers(tickets, node, Math.Max(since, stopPeriodStart)))
                 return FrozenNodeExemption.Definition;
-            return FailedStopExemption.Covers(site, resource, node) ? FailedStopExemption.Definition : null;
+            return FailedStopExemption.MayStillRunAfterFailedStop(site, resource, node)
+                ? FailedStopExemption.Definition
+                : null;
         }
     }
 }

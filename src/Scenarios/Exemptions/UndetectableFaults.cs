@@ -65,7 +65,7 @@ internal static class UndetectableFaults
             invariant => invariant.Id is "S3b")
         {
             Name = "lying-disk",
-            AppliesWhen = truth => truth.Exemptions.Quorums.HasVotedWithOldPrimaries,
+            AppliesWhen = truth => truth.Exemptions.Quorums.HasVotedWithOldPrimaryViews,
         },
 
         // A power switch falsely reports a node as off, so the others take over that node's resources and locks.
@@ -111,7 +111,7 @@ internal static class UndetectableFaults
             IsNotConvergence)
         {
             Name = "lost-nodes-serve",
-            AppliesWhen = truth => truth.Exemptions.Quorums.HaveLostNodesServed,
+            AppliesWhen = truth => truth.Exemptions.Quorums.HaveLostNodesHadQuorum,
         },
 
         // Without startup fencing, a running node that the members have not seen is assumed to be off. No particular

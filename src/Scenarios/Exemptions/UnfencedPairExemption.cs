@@ -13,8 +13,8 @@ internal static class UnfencedPairExemption
         "Without fencing each half of a split pair grants locks of its own, and lacks what the other one commits.");
 
     /// <summary>
-    /// Excuses, for invariant S7 (lock-exclusion), a second lock holder. Once a node has had quorum alone, each half may
-    /// have granted locks.
+    /// Excuses, for invariant S7 (lock-exclusion), a second lock holder. Once a node has had quorum alone, each half
+    /// may have granted locks.
     /// </summary>
     public static bool ExcusesHolder(ITruth truth, ClusterConfiguration cluster) =>
         MayBeUnfencedPair(truth, cluster) && !truth.Exemptions.Quorums.HadQuorumAlone.IsEmpty
@@ -29,8 +29,8 @@ internal static class UnfencedPairExemption
         && truth.Exempts(Definition);
 
     /// <summary>
-    /// Excuses, for the invariants S15 (no-forbidden-start) and L3, one half starting a resource that a change committed
-    /// by the other half forbids.
+    /// Excuses, for the invariants S15 (no-forbidden-start) and L3, one half starting a resource that a change
+    /// committed by the other half forbids.
     /// </summary>
     /// <param name="invariant">The id of the invariant; needed only if the caller is not a checker.</param>
     public static bool ExcusesStart(ITruth truth, ClusterConfiguration cluster, string? invariant = null) =>

@@ -16,13 +16,13 @@ internal static class UnheardDeviceExemption
     /// <summary>
     /// Returns whether the exemption applies to a fact on which a node's status differs from the truth.
     /// </summary>
-    public static bool Covers(ITruth truth, StatusAnswer answer) => answer switch
+    public static bool Covers(ITruth truth, StatusAnswer mismatch) => mismatch switch
     {
         // The nodes cannot know that a device is still working on a call that they have given up.
-        { Fact: "stable" } => answer.HasAbandonedFenceCall,
+        { Fact: "stable" } => mismatch.HasAbandonedFenceCall,
         // The node really is fenced and out of the view, but the status does not list it as fenced yet.
         { Fact: "fenced", Node: { } node } =>
-            truth.Fenced(node) && answer.Absent.Contains(node) && !answer.Snapshot.Facts.Fenced.Contains(node),
+            truth.Fenced(node) && mismatch.Absent.Contains(node) && !mismatch.Snapshot.Facts.Fenced.Contains(node),
         _ => false,
     };
 }

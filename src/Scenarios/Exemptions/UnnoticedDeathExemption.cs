@@ -36,8 +36,8 @@ internal static class UnnoticedDeathExemption
         if (truth.Resource(resource.Index) is not { IsDisturbed: true } state) return false;
 
         // MayRunOn holds the nodes that started the resource and have not stopped it. PresentOn is where it truly runs.
-        var mayBeBelievedRunningWhereAbsent = !state.PresentOn.Contains(state.MayRunOn);
-        if (!resource.IsWatched && mayBeBelievedRunningWhereAbsent) return true;
+        var isMissingWhereStarted = !state.PresentOn.Contains(state.MayRunOn);
+        if (!resource.IsWatched && isMissingWhereStarted) return true;
 
         // UnnoticedChangeOn holds the nodes on which the resource started or ended without the cluster's knowledge.
         var underMaintenance =

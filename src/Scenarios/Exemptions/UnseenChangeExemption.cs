@@ -37,7 +37,7 @@ internal sealed class UnseenChangeExemption(IServiceTruth truth)
 
     /// <summary>Excuses an action that conflicts with the resource's instance on the node, if that is hidden.</summary>
     public bool ExcusesHiddenInstance(ActionRequest request, int resource, NodeId node) =>
-        _unseenChanges.IsHidden(request, resource, node) && truth.Exempts(Definition);
+        _unseenChanges.MayHaveSeemedInactive(request, resource, node) && truth.Exempts(Definition);
 
     /// <summary>Excuses overloading a node, if its capacity would suffice without the hidden instances.</summary>
     /// <param name="startedAction">The action that has exceeded the capacity.</param>
@@ -47,7 +47,8 @@ internal sealed class UnseenChangeExemption(IServiceTruth truth)
         StartedAction startedAction, List<int> others, Func<List<int>, bool> fitsBeside)
     {
         var knownResources =
-            others.FindAll(each => !_unseenChanges.IsHidden(startedAction.Order, each, startedAction.Node));
+            others.FindAll(
+                each => !_unseenChanges.MayHaveSeemedInactive(startedAction.Order, each, startedAction.Node));
         return fitsBeside(knownResources) && truth.Exempts(Definition);
     }
 
@@ -60,7 +61,7 @@ internal sealed class UnseenChangeExemption(IServiceTruth truth)
     /// <summary>
     /// Excuses an action if a resource of these groups has ever failed, died or migrated, or its agent has misbehaved.
     /// </summary>
-    public bool ExcusesDisturbed(List<ResourceGroup> groups) =>
+    public bool ExcusesDisturbedGroups(List<ResourceGroup> groups) =>
         groups.SelectMany(each => each.Members).Any(each => truth.Resource(each.Index).IsDisturbed)
         && truth.Exempts(Definition);
 

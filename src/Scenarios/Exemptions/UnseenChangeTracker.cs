@@ -48,7 +48,7 @@ internal sealed class UnseenChangeTracker(IServiceTruth truth)
     /// Whether the sender of the order may have believed the resource to be stopped or unpromoted on the node, although
     /// it runs there.
     /// </summary>
-    public bool IsHidden(ActionRequest order, int resource, NodeId node)
+    public bool MayHaveSeemedInactive(ActionRequest order, int resource, NodeId node)
     {
         var unnoticed = truth.Resource(resource).UnnoticedChangeOn | truth.Promotion(resource).UnnoticedChangeOn;
         if (unnoticed.Contains(node)) return true;

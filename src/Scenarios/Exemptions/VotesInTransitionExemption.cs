@@ -29,6 +29,7 @@ internal static class VotesInTransitionExemption
     /// Returns whether a count of votes is exempt from invariant S10 (vote-agreement), because it is correct by some
     /// configuration that the run has had.
     /// </summary>
-    public static bool ExcusesCount(ITruth truth, Func<ClusterConfiguration, bool> isRight) =>
-        truth is IServiceTruth exact && exact.Configurations.Any(isRight) && truth.Exempts(Definition);
+    public static bool ExcusesCount(ITruth truth, Func<ClusterConfiguration, bool> isCountCorrect) =>
+        truth is IServiceTruth serviceTruth && serviceTruth.Configurations.Any(isCountCorrect)
+            && truth.Exempts(Definition);
 }

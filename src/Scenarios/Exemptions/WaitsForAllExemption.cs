@@ -17,21 +17,22 @@ internal static class WaitsForAllExemption
 
     /// <summary>
     /// For invariant L1 (<c>converges</c>): excuses the healthy nodes that should form the cluster
-    /// (<paramref name="core"/>) if a configured member is not among them, and none of them is quorate. A single
-    /// quorate node ends the exemption: it has seen all nodes or knows the missing ones to be off, and tells the rest.
+    /// (<paramref name="healthyNodes"/>) if a configured member is not among them, and none of them is quorate. A
+    /// single quorate node ends the exemption: it has seen all nodes or knows the missing ones to be off, and tells the
+    /// rest.
     /// </summary>
-    public static bool Excuses(ITruth truth, NodeSet core)
+    public static bool Excuses(ITruth truth, NodeSet healthyNodes)
     {
         var waitsForAll = truth.Cluster.Quorum.WaitForAll || truth.Cluster.Quorum.TwoNode;
-        var isMemberMissing = core != truth.Cluster.MemberNodes;
-        return waitsForAll && isMemberMissing && core.Where(truth.Quorate).IsEmpty && truth.Exempts(Definition);
+        var isMemberMissing = healthyNodes != truth.Cluster.MemberNodes;
+        return waitsForAll && isMemberMissing && healthyNodes.Where(truth.Quorate).IsEmpty && truth.Exempts(Definition);
     }
 
     /// <summary>
     /// For invariant L2 (<c>no-needless-fencing</c>): returns whether <c>wait-for-all</c> explains why a restarted node
     /// lacks quorum.
     /// </summary>
-    /// <param name="hasRestarted">The node has not had quorum in its present incarnation.</param>
-    public static bool CoversLostQuorum(ITruth truth, bool hasRestarted, NodeSet healthy) =>
-        truth.Cluster.Quorum.WaitForAll && hasRestarted && !healthy.Contains(truth.Cluster.MemberNodes);
+    /// <param name="lacksQuorumSinceStart">The node has not had quorum in its present incarnation.</param>
+    public static bool CoversLostQuorum(ITruth truth, bool lacksQuorumSinceStart, NodeSet healthy) =>
+        truth.Cluster.Quorum.WaitForAll && lacksQuorumSinceStart && !healthy.Contains(truth.Cluster.MemberNodes);
 }

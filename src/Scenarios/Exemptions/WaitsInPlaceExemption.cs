@@ -25,7 +25,7 @@ internal static class WaitsInPlaceExemption
     /// <summary>Returns whether this exemption can explain why the group does not run.</summary>
     public static bool Covers(RecoveryContext recovery, ResourceGroup group) =>
         IsTiedToUniqueClone(recovery.Truth, group)
-        && (IsColocatedWithWaitingGroup(recovery.Truth, group) || MayWaitElsewhere(recovery, group));
+        && (IsColocatedWithWaitingGroup(recovery.Truth, group) || MayWaitOnNodeWithoutPrerequisite(recovery, group));
 
     /// <summary>
     /// Returns those of the nodes that lack the capacity for the group if waiting instances are counted as users of
@@ -66,7 +66,7 @@ internal static class WaitsInPlaceExemption
     /// instance of such a clone needs its prerequisite on its own node. If the clone has fewer instances than there are
     /// nodes, an instance may be assigned to a node without the prerequisite, although another node has it.
     /// </summary>
-    private static bool MayWaitElsewhere(RecoveryContext recovery, ResourceGroup group)
+    private static bool MayWaitOnNodeWithoutPrerequisite(RecoveryContext recovery, ResourceGroup group)
     {
         if (group.CloneOptions is not { IsInterleaved: true }) return false;
 

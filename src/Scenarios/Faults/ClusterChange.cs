@@ -213,7 +213,8 @@ public sealed record ClusterChange
             groups.Add(group with
             {
                 Index = groups.Count,
-                Members = [.. group.Members.Select(member => WithMonitor(member) with { Index = nextResourceIndex++ })],
+                Members = [.. group.Members
+                    .Select(member => WithNewMonitorInterval(member) with { Index = nextResourceIndex++ })],
                 Scores = [.. group.Scores.Select((score, node) => IsPreferred(group, node) ? Score.Infinity : score)],
             });
         return groups;
@@ -222,6 +223,6 @@ public sealed record ClusterChange
     private bool IsPreferred(ResourceGroup group, int node) =>
         Preferred == (group.Index, new NodeId((byte)node)) && group.Scores[node] > Score.MinusInfinity;
 
-    private Resource WithMonitor(Resource resource) =>
+    private Resource WithNewMonitorInterval(Resource resource) =>
         Monitor > resource.Watch.Jitter ? resource with { Monitor = Monitor } : resource;
 }

@@ -89,7 +89,8 @@ internal interface IFaultInjector
     Action BreakWitness(WitnessFault fault);
 
     /// <summary>
-    /// Makes the other sites, which compete with this cluster for tickets, do something. Returns an action that ends it.
+    /// Makes the other sites, which compete with this cluster for tickets, do something. Returns an action that ends
+    /// it.
     /// </summary>
     Action ActAtOtherSites(OtherSiteAction act);
 

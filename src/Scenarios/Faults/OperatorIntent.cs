@@ -19,7 +19,7 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
         cluster.Colocations.Count > 0 || cluster.Groups.Any(group => group.CloneOptions is not null);
 
     // By group: whether the commands so far leave it started and managed.
-    private readonly bool[] _shouldRun = [.. cluster.Groups.Select(each => each.Started && each.IsLookedAfter)];
+    private readonly bool[] _isRequestedToRun = [.. cluster.Groups.Select(each => each.Started && each.IsLookedAfter)];
 
     // The keys (see GetSettingKey) of the uncertain settings.
     private readonly HashSet<(OperatorAction Kind, int Subject)> _uncertainSettings = [];
@@ -38,7 +38,7 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
     private OperatorState _state = OperatorState.Initial;
 
     // The nodes that have been in standby, locked or in maintenance at any time.
-    private NodeSet _everStandby;
+    private NodeSet _everOutOfService;
 
     /// <summary>The ids of the tickets that a scenario step is still granting, with one entry per such step.</summary>
     public List<string> PendingGrants { get; } = [];
@@ -87,9 +87,9 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
         var group = isAboutNode ? "" : cluster.Groups[subject].Id;
         _state = _state.After(epoch: 0, action, node, group);
         // Nodes under maintenance count too, because nothing can be demanded of them either.
-        _everStandby |= _state.Emptied | _state.Maintenance;
+        _everOutOfService |= _state.Emptied | _state.Maintenance;
         foreach (var each in cluster.Groups)
-            _shouldRun[each.Index] = _state.IsWanted(each) && _state.IsManaged(each);
+            _isRequestedToRun[each.Index] = _state.IsWanted(each) && _state.IsManaged(each);
     }
 
     public bool IsInMaintenance(NodeId node) => _state.Maintenance.Contains(node);
@@ -110,7 +110,7 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
     /// Returns whether the commands, in the order given, leave the group started and managed, but a racing
     /// <c>disable</c> or <c>unmanage</c> may have taken effect last.
     /// </summary>
-    public bool IsUncertainWhetherToRun(int group) => _shouldRun[group] && !ShouldRun(group);
+    public bool IsUncertainWhetherToRun(int group) => _isRequestedToRun[group] && !ShouldRun(group);
 
     public bool IsStandby(NodeId node) => _state.Emptied.Contains(node);
 
@@ -125,7 +125,7 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
         // - An unstandby may be lost without an answer. With clones or colocations, the one node that then stays in
         //   standby is enough to change what runs.
         var undoneStandbyCounts = cluster.Quorum.TwoNode || _canAnyStandbyAffectPlacement;
-        return undoneStandbyCounts && _everStandby.Contains(node);
+        return undoneStandbyCounts && _everOutOfService.Contains(node);
     }
 
     private bool HasUncertainSetting(NodeId node) =>
@@ -134,7 +134,7 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
         || _uncertainSettings.Contains((OperatorAction.Lock, node.Index));
 
     /// <summary>Returns whether the group is certainly meant to be started and managed.</summary>
-    public bool ShouldRun(int group) => _shouldRun[group]
+    public bool ShouldRun(int group) => _isRequestedToRun[group]
         && !_uncertainSettings.Contains((OperatorAction.Disable, group))
         && !_uncertainSettings.Contains((OperatorAction.Unmanage, group));
 

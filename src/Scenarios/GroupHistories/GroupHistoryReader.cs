@@ -77,14 +77,14 @@ public static class GroupHistoryReader
     private static List<GroupEntry> SortSendsBeforeDeliveries(List<GroupEntry> entries, HashSet<string> unsent)
     {
         var ordered = new List<GroupEntry>();
-        Queue<GroupEntry>[] processes =
+        Queue<GroupEntry>[] processQueues =
             [.. entries.GroupBy(entry => entry.Process).Select(lines => new Queue<GroupEntry>(lines))];
         // Go round the processes, taking from each the entries that are ready, until a round adds nothing.
         var countBefore = -1;
         while (ordered.Count > countBefore)
         {
             countBefore = ordered.Count;
-            foreach (var lines in processes)
+            foreach (var lines in processQueues)
             {
                 while (lines.TryPeek(out var next))
                 {
@@ -96,7 +96,7 @@ public static class GroupHistoryReader
         }
 
         // Entries remain only if a message was delivered before it was sent. GroupJudge reports that.
-        return [.. ordered, .. processes.SelectMany(lines => lines)];
+        return [.. ordered, .. processQueues.SelectMany(lines => lines)];
     }
 
     /// <summary>Returns the value of a required key, which may be a string or a number, as text.</summary>

@@ -85,7 +85,7 @@ internal static class ViewRules
 
             // Compare with the first process that came from the same previous view (Last). All later ones were compared
             // with that process too.
-            var other = view.Installations.Find(arrival => arrival.Last == previousView).Process;
+            var other = view.Installations.Find(installation => installation.Last == previousView).Process;
             if (other is null) return null;
 
             // Only unreliable messages may reach one of the two processes and not the other.

@@ -35,7 +35,8 @@ public sealed class LinearizabilityChecker(SequentialModelKind model, SearchBoun
         var verdict = search.Run();
         if (verdict == Verdict.Held)
             return new HistoryFinding(key, verdict, operations.Count, Explanation: "", Misfit: null, Prefix: []);
-        if (verdict == Verdict.Failed) return Explain(key, operations, keyModel, operations[search.MisfitIndex]);
+        if (verdict == Verdict.Failed)
+            return Explain(key, operations, keyModel, operations[search.FailedOperationIndex]);
 
         // The search reached its bound. A configuration is a set of ordered operations with the resulting state.
         var explanation =

@@ -77,7 +77,7 @@ internal sealed class LinearizationSearch
     }
 
     /// <summary>After a failed search, the index of the operation whose completion the search never got past.</summary>
-    public int MisfitIndex => _operationIndex[FurthestPosition];
+    public int FailedOperationIndex => _operationIndex[FurthestPosition];
 
     /// <summary>The number of configurations visited.</summary>
     public int Configurations => _visited.Count;

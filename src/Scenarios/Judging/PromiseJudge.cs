@@ -312,9 +312,9 @@ public sealed class PromiseJudge
     private string? FindAllowedExcuse(Promise invariant) =>
         _expectations.Named.Contains(invariant) || _expectations.WithoutExemptions.Contains(invariant)
             ? null
-            : FindExcuse(invariant);
+            : FindActiveExcuse(invariant);
 
-    private string? FindExcuse(Promise invariant) => _activeExcuses.Where(each => each.Excuse.Excuses(invariant))
+    private string? FindActiveExcuse(Promise invariant) => _activeExcuses.Where(each => each.Excuse.Excuses(invariant))
         .Where(each => AppliesNow(each.Excuse))
         .Select(each => each.Excuse.Name).FirstOrDefault();
 
@@ -330,7 +330,7 @@ public sealed class PromiseJudge
 
         // An exemption is "refused" if it would cover the violation, but the scenario has 'no-exemptions'. The report
         // names the refused exemption.
-        var refusedExcuse = _expectations.WithoutExemptions.Contains(invariant) ? FindExcuse(invariant) : null;
+        var refusedExcuse = _expectations.WithoutExemptions.Contains(invariant) ? FindActiveExcuse(invariant) : null;
 
         // If an excuse matches the violation, even a refused one, then its undetectable fault has damaged the data.
         _exemptions.ReplicaLag.IsDamaged |= isExcused || refusedExcuse is not null;

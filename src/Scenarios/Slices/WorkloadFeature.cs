@@ -23,7 +23,7 @@ internal static class WorkloadFeature
         var id = $"drawn-{kind.Name}";
         var isBusy = draft.Has(BusyClients);
         // With more keys than clients, some keys are used on one node only.
-        var keys = isBusy ? draft.OneOf("2", "4") : draft.OneOf("1", "2", "4");
+        var keys = isBusy ? draft.ChooseOneOf("2", "4") : draft.ChooseOneOf("1", "2", "4");
 
         // Only clients that send no fixed command work on keys.
         var extraOptions = kind.Command is null ? $", keys: {keys}" : "";
@@ -37,11 +37,11 @@ internal static class WorkloadFeature
         }
 
         // A history is checked for linearizability, whose cost grows exponentially with the number of clients.
-        var clients = isBusy && !kind.HasHistory ? draft.OneOf("8", "15") : draft.OneOf("2", "3", "5");
+        var clients = isBusy && !kind.HasHistory ? draft.ChooseOneOf("8", "15") : draft.ChooseOneOf("2", "3", "5");
         string thinkTime;
         if (isBusy) thinkTime = "300ms";
         else if (draft.Has(SlowClients)) thinkTime = "8s";
-        else thinkTime = draft.OneOf("500ms", "1s", "2s");
+        else thinkTime = draft.ChooseOneOf("500ms", "1s", "2s");
         draft.AddWorkload(
             $"id: {id}, kind: {kind.Name}, clients: {clients}, "
             + $"think: 'exp({thinkTime})', from: 1s, until: {ScenarioDraft.WorkloadEnd}{extraOptions}");

@@ -12,7 +12,7 @@ internal sealed class SelectorWriter(ClusterConfiguration cluster)
         foreach (var choice in selector.Choices)
             if (choice.Kind == ChoiceKind.Named) words.AddRange(GetNames(choice.Nodes));
             else words.Add(FormatChoice(choice));
-        return words.Count == 1 ? MappingBuilder.Word(words[0]) : MappingBuilder.Words(words);
+        return words.Count == 1 ? MappingBuilder.CreateScalar(words[0]) : MappingBuilder.CreateSequence(words);
     }
 
     public IEnumerable<string> GetNames(NodeSet nodes) => nodes.Select(cluster.NameOf);

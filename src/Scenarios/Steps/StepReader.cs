@@ -171,7 +171,7 @@ internal sealed class StepReader(ScenarioReadContext context)
         var chanceNode = step.Get("chance");
         var onceNode = step.Get("once");
         var every = context.Values.Span(everyNode, "'every'");
-        var during = duringNode is null ? -1 : context.ResolveStep(duringNode, "'during'");
+        var duringStepIndex = duringNode is null ? -1 : context.ResolveStep(duringNode, "'during'");
         var chance = context.Values.Percent(chanceNode, "'chance'") ?? Probability.Always;
         var once = context.Values.Flag(onceNode, "'once'", otherwise: true);
         var times = timesNode is null
@@ -193,6 +193,6 @@ internal sealed class StepReader(ScenarioReadContext context)
 
         // With 'every' or 'once: false', a step repeats without a limit (null) unless 'times' gives one.
         int? defaultTimes = every is null && once ? 1 : null;
-        return new Repeat(every, times ?? defaultTimes, during, chance, once);
+        return new Repeat(every, times ?? defaultTimes, duringStepIndex, chance, once);
     }
 }

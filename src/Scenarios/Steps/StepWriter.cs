@@ -43,7 +43,7 @@ internal sealed class StepWriter
     {
         var (at, after, when) = step.Trigger;
         mapping.AddSpan("at", at);
-        if (when is not null) mapping.Add("when", MappingBuilder.Quote(when.Text));
+        if (when is not null) mapping.Add("when", MappingBuilder.CreateQuotedScalar(when.Text));
         mapping.AddSpan("from", step.Trigger.From).AddSpan("until", step.Trigger.Until);
 
         // A step needs at least one trigger key, so even a zero 'after' is written if it has no other.

@@ -58,7 +58,7 @@ public abstract record Verb
 public abstract record DirectVerb : Verb
 {
     /// <summary>Executes a concrete verb, and returns an action that undoes it.</summary>
-    internal abstract Action Execute(IScenarioHost stage);
+    internal abstract Action Execute(IScenarioHost host);
 
     internal sealed override void Run(StepExecution run, Action onDone) => run.ExecuteForDuration(this, onDone);
 

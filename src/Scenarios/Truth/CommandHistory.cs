@@ -62,7 +62,7 @@ internal sealed class CommandHistory(SettlingTracker settling)
     /// <summary>Whether some group or node is unmanaged or in maintenance, or recently was.</summary>
     public bool MayHaveUnmanagedResources =>
         IsAnyUnmanaged || !_inMaintenance.ActiveOrRecent.IsEmpty
-            || _commandsByGroup.Exists(each => settling.IsRecent(each.ManagedAt));
+            || _commandsByGroup.Exists(each => settling.IsRecent(each.ManagedAgainAt));
 
     /// <summary>The nodes that a command has put in standby.</summary>
     public NodeSet Standby => _standby.Active;
@@ -71,7 +71,7 @@ internal sealed class CommandHistory(SettlingTracker settling)
     public NodeSet Leaving => _leaving.Active;
 
     /// <summary>The nodes that may have become available to all groups.</summary>
-    public NodeSet FreedNodes => _availableAgain.ActiveOrRecent;
+    public NodeSet NodesAvailableAgain => _availableAgain.ActiveOrRecent;
 
     /// <summary>The nodes from which all groups are to move.</summary>
     public NodeSet NodesToEvacuate =>
@@ -96,7 +96,7 @@ internal sealed class CommandHistory(SettlingTracker settling)
     /// </summary>
     public bool WasRecentlyUnmanaged(int group, NodeId node) =>
         _inMaintenance.ActiveOrRecent.Contains(node) || _unmanagedGroups.Contains(group)
-            || settling.IsRecent(GetGroupCommands(group).ManagedAt);
+            || settling.IsRecent(GetGroupCommands(group).ManagedAgainAt);
 
     /// <summary>Ends the leaves that have completed, and the moves and bans that have expired.</summary>
     public void Update(ITruth truth)
@@ -163,7 +163,7 @@ internal sealed class CommandHistory(SettlingTracker settling)
                 break;
             case OperatorAction.Manage:
                 _unmanagedGroups.Remove(group);
-                commands.ManagedAt = settling.Now;
+                commands.ManagedAgainAt = settling.Now;
                 break;
             default:
                 // Any other command, such as a cleanup, may free a node that a failure has put in standby.
@@ -190,7 +190,7 @@ internal sealed class CommandHistory(SettlingTracker settling)
     /// Records an edit after which the group prefers some other node to <paramref name="lessPreferredNodes"/>. An empty
     /// set ends that preference.
     /// </summary>
-    public void OnPreference(int group, NodeSet lessPreferredNodes)
+    public void OnPreferenceEdited(int group, NodeSet lessPreferredNodes)
     {
         GetGroupCommands(group).ChangedAt = settling.Now;
         GetGroupCommands(group).LessPreferred.SetActive(lessPreferredNodes);
@@ -258,7 +258,7 @@ internal sealed class CommandHistory(SettlingTracker settling)
         public long MoveExpiresAt { get; set; }
 
         /// <summary>When a <c>manage</c> command last returned the group to the cluster's control.</summary>
-        public long ManagedAt { get; set; } = -1;
+        public long ManagedAgainAt { get; set; } = -1;
 
         public long ChangedAt { get; set; } = -1;
     }

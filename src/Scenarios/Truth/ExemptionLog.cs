@@ -27,7 +27,7 @@ public sealed class ExemptionLog
     /// null if there is none. That invariant is then denied the exemptions that only wait for an operator
     /// (<c>AwaitsOperator</c>).
     /// </summary>
-    internal string? InvariantServedByOperator { get; set; }
+    internal string? InvariantAfterOperatorIntervention { get; set; }
 
     /// <summary>Tracks when the cluster last settled, after which earlier faults and commands excuse nothing.</summary>
     internal SettlingTracker Settling { get; } = new();
@@ -69,7 +69,7 @@ public sealed class ExemptionLog
             return false;
         }
 
-        if (!Allows(exemption)) return false;
+        if (!WouldGrant(exemption)) return false;
         if (!IsProvisional && !_granted.Contains((invariant, exemption))) _granted.Add((invariant, exemption));
         return true;
     }
@@ -86,12 +86,12 @@ public sealed class ExemptionLog
     }
 
     /// <summary>Returns whether the exemption would be granted.</summary>
-    internal bool Allows(Exemption exemption)
+    internal bool WouldGrant(Exemption exemption)
     {
         if (DeniesAll || exemption.Name == DisabledExemption) return false;
         if (CurrentInvariant is not null && InvariantsWithoutExemptions.Contains(CurrentInvariant)) return false;
         var hasOperatorIntervened =
-            InvariantServedByOperator is not null && CurrentInvariant == InvariantServedByOperator;
+            InvariantAfterOperatorIntervention is not null && CurrentInvariant == InvariantAfterOperatorIntervention;
         return !exemption.AwaitsOperator || !hasOperatorIntervened;
     }
 

@@ -14,7 +14,7 @@ public static class PowerSupplies
     /// </summary>
     public static bool AreCut(ClusterConfiguration cluster, NodeId node, Predicate<FencingDevice> hasCut) =>
         cluster.LevelsOf(node).Any(level => level.Cuts == FencingScope.Power
-            && level.Switches.All(device => device.Cuts != FencingScope.Power || hasCut(device)));
+            && level.FencingSwitches.All(device => device.Cuts != FencingScope.Power || hasCut(device)));
 
     /// <summary>
     /// Returns whether one fencing level has cut all access paths of the resource, such as both storage fabrics. The

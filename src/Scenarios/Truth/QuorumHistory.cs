@@ -83,12 +83,12 @@ internal sealed class QuorumHistory(ReplicaLagTracker replicaLag)
     /// <summary>
     /// Whether a node with outdated primary views (see <c>_withOldPrimaryViews</c>) has voted in a process group.
     /// </summary>
-    public bool HasVotedWithOldPrimaries { get; private set; }
+    public bool HasVotedWithOldPrimaryViews { get; private set; }
 
     /// <summary>
     /// Whether nodes that a recovery declared lost have since had quorum, out of reach of the others.
     /// </summary>
-    public bool HaveLostNodesServed { get; private set; }
+    public bool HaveLostNodesHadQuorum { get; private set; }
 
     /// <summary>
     /// Whether an operator has confirmed as off a node that has worked alone since it last met another.
@@ -130,7 +130,7 @@ internal sealed class QuorumHistory(ReplicaLagTracker replicaLag)
     public void OnGroupPrimary(NodeSet nodes)
     {
         replicaLag.HasUnnoticedRollback |= nodes.Overlaps(_rolledBack);
-        HasVotedWithOldPrimaries |= nodes.Overlaps(_withOldPrimaryViews);
+        HasVotedWithOldPrimaryViews |= nodes.Overlaps(_withOldPrimaryViews);
     }
 
     public void OnSnapshot(NodeId node) => _rollbackDetection.OnSnapshot(node);
@@ -187,7 +187,7 @@ internal sealed class QuorumHistory(ReplicaLagTracker replicaLag)
 
             TrackDiskDependence(truth, view);
             // The view consists only of nodes that the last recovery declared lost, and they are cut off from the rest.
-            HaveLostNodesServed |= _declaredLost.Contains(view.Nodes) && !ReachesRecoveredNode(truth, node);
+            HaveLostNodesHadQuorum |= _declaredLost.Contains(view.Nodes) && !ReachesSurvivingMember(truth, node);
         }
 
         if (nodesInQuorateViews.Count == 1) _soleSurvivors |= nodesInQuorateViews;
@@ -199,7 +199,7 @@ internal sealed class QuorumHistory(ReplicaLagTracker replicaLag)
     }
 
     /// <summary>Returns whether the node is in contact with a running member that the last recovery has kept.</summary>
-    private bool ReachesRecoveredNode(ITruth truth, NodeId node) =>
+    private bool ReachesSurvivingMember(ITruth truth, NodeId node) =>
         !(truth.Cluster.MemberNodes - _declaredLost)
             .Where(other => truth.IsUp(other) && truth.AreInContact(node, other))
             .IsEmpty;
@@ -257,8 +257,8 @@ internal sealed class QuorumHistory(ReplicaLagTracker replicaLag)
             // A part of the members, all newcomers, has founded the cluster again. That is excused only if none of them
             // could know that the cluster exists.
             var couldKnowOfCluster = view.Level >= FeatureLevel.Identity
-                && truth is IServiceTruth exact
-                && !view.Nodes.Where(exact.HasEvidenceOfCluster).IsEmpty;
+                && truth is IServiceTruth serviceTruth
+                && !view.Nodes.Where(serviceTruth.HasEvidenceOfCluster).IsEmpty;
             WasFoundedAgain |= !couldKnowOfCluster;
         }
     }

@@ -215,14 +215,14 @@ internal sealed class QuorumOracle(ITruth truth)
     private bool AreHealthyAndConnected(NodeSet nodes)
     {
         // Only the simulator knows the injected faults, so in the lab no view ever settles.
-        if (truth is not IServiceTruth exact) return false;
+        if (truth is not IServiceTruth simulatorTruth) return false;
         foreach (var node in nodes)
         {
             // SoundSince is null while the node lacks power, or its disk or daemon is impaired.
-            if (!truth.IsWell(node) || exact.SoundSince(node) is null) return false;
-            var hasCurrentRevision = exact.ChangeOn(node) == (int)truth.Cluster.Agreed.Number;
+            if (!truth.IsWell(node) || simulatorTruth.SoundSince(node) is null) return false;
+            var hasCurrentRevision = simulatorTruth.ChangeOn(node) == (int)truth.Cluster.Agreed.Number;
             if (!hasCurrentRevision) return false;
-            if (truth.Cluster.Quorum.Witness is not null && !exact.Witness.IsReachableFrom(node)) return false;
+            if (truth.Cluster.Quorum.Witness is not null && !simulatorTruth.Witness.IsReachableFrom(node)) return false;
             foreach (var other in nodes - node)
                 if (!truth.AreInContact(node, other))
                     return false;
@@ -289,12 +289,12 @@ internal sealed class QuorumOracle(ITruth truth)
 
         // Without a tie-breaker, the electorate does not shrink to two votes: two members keep an absent third voter,
         // which may be any configured member.
-        if (_settledView is { View.Nodes: var settled }
+        if (_settledView is { View.Nodes: var settledNodes }
             && file.Quorum.AutoTieBreaker is null
             && !nodes.Contains(possibleVoters))
         {
             // The margin of a set over itself is its number of votes.
-            var settledVotes = VoteMajority.CountVoteMargin(settled, settled, file);
+            var settledVotes = VoteMajority.CountVoteMargin(settledNodes, settledNodes, file);
             if (settledVotes <= 2) possibleVoters |= file.MemberNodes;
         }
 
@@ -332,20 +332,20 @@ internal sealed class QuorumOracle(ITruth truth)
     private bool WinsWitnessVote(NodeSet nodes, ClusterConfiguration file)
     {
         if (_settledView is not var (settled, since) || Witness is not { } witness) return false;
-        var nodesWithSettledDisks = GetNodesWithSettledDisks(nodes)
+        var settledVoters = GetNodesWithSettledDisks(nodes)
             .Where(node => file.MemberNodes.Contains(node) && file.Nodes[node.Index].Votes > 0);
         var isWitnessUnchanged = witness.WipedAt <= since && file.Quorum.Witness == _files[0].Quorum.Witness;
-        if (!isWitnessUnchanged || !Handovers.AllowsNodesToWin(nodesWithSettledDisks, file)) return false;
+        if (!isWitnessUnchanged || !Handovers.AllowsNodesToWin(settledVoters, file)) return false;
         var allReachWitness = nodes.Where(witness.IsReachableFrom) == nodes;
         if (!allReachWitness) return false;
         var isRepresentedInEveryView =
-            _possiblyEffectiveViews.TrueForAll(view => view.Nodes.Overlaps(nodesWithSettledDisks));
+            _possiblyEffectiveViews.TrueForAll(view => view.Nodes.Overlaps(settledVoters));
         if (!isRepresentedInEveryView) return false;
 
         // Each vote that the witness has given since the settled view must have gone to a view with one of these nodes.
         // Votes from before a reinstall do not count, and neither do "stolen" ones, which a duplicate of a node got.
         var relevantGrants = witness.Grants.Skip(_grantCountAtReinstall ?? 0).Except(witness.StolenGrants);
         return relevantGrants.All(
-            grant => grant.View.Packed <= settled.Id.Packed || grant.Members.Overlaps(nodesWithSettledDisks));
+            grant => grant.View.Packed <= settled.Id.Packed || grant.Members.Overlaps(settledVoters));
     }
 }

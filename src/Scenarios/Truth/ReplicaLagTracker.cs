@@ -110,7 +110,7 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
     /// Returns whether the node is the last of a pair, and has not caught up since it met the other one. See the
     /// scenario the-last-of-two-nodes-waits-for-changes-that-it-lacks.
     /// </summary>
-    public bool IsLastAndBehind(ITruth truth, NodeId node) => truth.ViewOf(node) is { Members.Count: 1 }
+    public bool IsAloneInPairAndBehind(ITruth truth, NodeId node) => truth.ViewOf(node) is { Members.Count: 1 }
         && truth.Exemptions.Quorums.MayUseTwoNodeRule(truth.Cluster) && IsBehind(truth, node);
 
     /// <summary>

@@ -218,11 +218,11 @@ public sealed class ResourceTruth(int nodes)
     /// Removes the node from <see cref="ServingOn"/>, because a stop has begun there, or the demotion that ends this
     /// role. Unlike <see cref="StopBegins"/>, this does not apply to a live migration.
     /// </summary>
-    internal void BeginEnding(NodeId node) => _stopOrDemotionBegunOn |= PresentOn & NodeSet.Of(node);
+    internal void MarkNotServing(NodeId node) => _stopOrDemotionBegunOn |= PresentOn & NodeSet.Of(node);
 
     /// <summary>Records that a monitor has found the resource running, so that a failed stop did not end it.</summary>
     /// <returns>False if no stop had begun there.</returns>
-    internal bool CancelEnding(NodeId node)
+    internal bool MarkServingAgain(NodeId node)
     {
         var wasEnding = _stopOrDemotionBegunOn.Contains(node);
         _stopOrDemotionBegunOn -= node;

@@ -95,11 +95,11 @@ internal sealed class ServiceAvailability
     /// Returns the responsive nodes on which the first few resources of a group all run in the required role. The
     /// group's dependencies are ignored.
     /// </summary>
-    public NodeSet GetServingNodes(GroupPrefix part)
+    public NodeSet GetServingNodes(GroupPrefix groupPrefix)
     {
         var nodes = Responsive;
-        for (var i = 0; i < part.MemberCount && !nodes.IsEmpty; i++)
-            nodes &= GetServingNodes(part.Group.Members[i], part.Role);
+        for (var i = 0; i < groupPrefix.MemberCount && !nodes.IsEmpty; i++)
+            nodes &= GetServingNodes(groupPrefix.Group.Members[i], groupPrefix.Role);
         return nodes;
     }
 
@@ -193,20 +193,21 @@ internal sealed class ServiceAvailability
     /// action, but a real one cuts it first and then verifies. An outage caused by simulated fencing therefore counts
     /// from the request.
     /// </summary>
-    private long EstimateRealOutageStart(long from)
+    private long EstimateRealOutageStart(long outageStart)
     {
         // Only the simulator's times need this correction.
-        if (Truth is not IExactTruth) return from;
+        if (Truth is not IExactTruth) return outageStart;
         var entries = Truth.Fencing.Entries;
-        if (entries.FirstOrDefault(each => each.Kind == FencingKind.Cut && each.Time == from) is not { } powerCut)
-            return from;
+        if (entries.FirstOrDefault(each => each.Kind == FencingKind.Cut && each.Time == outageStart)
+            is not { } powerCut)
+            return outageStart;
         var request = entries.LastOrDefault(each =>
             each.Kind == FencingKind.Asked && each.By == powerCut.By && each.Target == powerCut.Target
-                && each.Time <= from);
+                && each.Time <= outageStart);
 
         // The fence agent sleeps for its configured delay before it switches the node off.
         var delay = Truth.Cluster.Fencing.Where(each => each.Targets.Contains(powerCut.Target))
             .Max(each => each.AgentDelay);
-        return request is null ? from : Math.Min(request.Time + delay.Ticks, from);
+        return request is null ? outageStart : Math.Min(request.Time + delay.Ticks, outageStart);
     }
 }

@@ -73,12 +73,12 @@ internal sealed class ServiceCatalog
     private static IEnumerable<(string Name, GroupPrefix Part)> GetNamedParts(ResourceGroup group)
     {
         // StartedMembers is the number of members before the group's first disabled member.
-        var whole = new GroupPrefix(group, Math.Max(1, group.StartedMembers), Role.Started);
-        yield return (group.Id, whole);
+        var wholeGroup = new GroupPrefix(group, Math.Max(1, group.StartedMembers), Role.Started);
+        yield return (group.Id, wholeGroup);
         // The id of a globally unique clone names each of its instances.
-        if (group.Instance is { Owner.Id: var owner }) yield return (owner, whole);
+        if (group.Instance is { Owner.Id: var owner }) yield return (owner, wholeGroup);
         foreach (var (position, member) in group.Members.Index().Where(each => each.Item.Id != group.Id))
-            yield return (member.Id, whole with { MemberCount = position + 1 });
+            yield return (member.Id, wholeGroup with { MemberCount = position + 1 });
     }
 
     private static Role GetRoleAfter(string action) => action == "promote" ? Role.Promoted : Role.Started;
@@ -89,12 +89,12 @@ internal sealed class ServiceCatalog
         var isMandatory = colocation.Score >= Score.Infinity;
         // An address that merely prefers the node of a promoted instance still depends on that instance, because the
         // address is useless without it.
-        var followsPrimary = colocation is { Score: > 0, PrimaryRole: Role.Promoted };
+        var prefersPromotedInstance = colocation is { Score: > 0, PrimaryRole: Role.Promoted };
         // A colocation by node attribute allows any node with the same value, so its dependency is not local.
         var dependency =
             CreateDependency([colocation.Primary], colocation.PrimaryRole, isLocal: colocation.NodeAttribute is null);
         return from part in _partsByName[colocation.Dependent]
-               where isMandatory || (followsPrimary && IsAddress(part))
+               where isMandatory || (prefersPromotedInstance && IsAddress(part))
                select (part.Group.Index, colocation.DependentRole, dependency);
     }
 

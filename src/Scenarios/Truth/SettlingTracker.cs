@@ -123,10 +123,11 @@ internal sealed class SettlingTracker
         IsAgentBroken = truth is IExactTruth exact && exact.IsAnyAgentBroken();
         var nodes = truth.Cluster.AllNodes - truth.RemovedNodes;
         var up = nodes.Where(truth.IsUp);
-        var working = up - FindFencedOutsiders(truth, up);
+        var participating = up - FindFencedOutsiders(truth, up);
         var isCalm =
-            !commands.IsAnyUnmanaged && !HasFaultyEssentialDevice(truth) && IsCalm(truth, working, nodes - working);
-        var isFullyHealthy = isCalm && working == nodes && !IsAgentBroken && truth.AreSwitchesHealthy;
+            !commands.IsAnyUnmanaged && !HasFaultyEssentialDevice(truth)
+                && IsCalm(truth, participating, nodes - participating);
+        var isFullyHealthy = isCalm && participating == nodes && !IsAgentBroken && truth.AreSwitchesHealthy;
         _calmSince = isCalm ? _calmSince ?? Now : null;
         _fullyHealthySince = isFullyHealthy ? _fullyHealthySince ?? Now : null;
     }
@@ -151,8 +152,8 @@ internal sealed class SettlingTracker
     {
         var quorate = (up - truth.FrozenNodes).Where(truth.Quorate);
         var quorateMembers = quorate - truth.RemoteNodes;
-        if (truth is not IServiceTruth exact || quorate == up || quorateMembers.IsEmpty) return NodeSet.Empty;
-        var fenced = (up - quorate) & exact.KnownOffOn(quorateMembers.Lowest);
+        if (truth is not IServiceTruth serviceTruth || quorate == up || quorateMembers.IsEmpty) return NodeSet.Empty;
+        var fenced = (up - quorate) & serviceTruth.KnownOffOn(quorateMembers.Lowest);
         return fenced.Where(node => truth.FrozenNodes.Contains(node) || IsCutOffFromQuorum(node));
 
         bool IsCutOffFromQuorum(NodeId node) => quorate.Where(other => truth.AreCutForGood(node, other)) == quorate;
@@ -169,21 +170,21 @@ internal sealed class SettlingTracker
     /// <summary>
     /// Returns whether the running nodes are healthy, share one quorate view, and wait for no absent node.
     /// </summary>
-    private static bool IsCalm(ITruth truth, NodeSet working, NodeSet absent)
+    private static bool IsCalm(ITruth truth, NodeSet participating, NodeSet absent)
     {
         var exact = truth as IExactTruth;
         var properties = truth.Cluster.Properties;
-        if ((working - truth.RemoteNodes).IsEmpty || properties.MaintenanceMode) return false;
-        foreach (var node in working)
+        if ((participating - truth.RemoteNodes).IsEmpty || properties.MaintenanceMode) return false;
+        foreach (var node in participating)
         {
             if (!truth.Quorate(node) || !truth.IsWell(node) || !truth.HasStorage(node)) return false;
             if (exact is not null && IsImpairedOrLeaving(exact, node)) return false;
-            foreach (var other in working - node)
+            foreach (var other in participating - node)
                 if (!truth.AreInContact(node, other))
                     return false;
         }
 
-        foreach (var node in working | absent)
+        foreach (var node in participating | absent)
             if (exact?.IsInMaintenance(node) == true)
                 return false;
         foreach (var node in absent)
@@ -191,9 +192,9 @@ internal sealed class SettlingTracker
         // The cluster is not calm while a fencing is pending, for two reasons. A node with a watchdog is off long
         // before the others may rely on that, and moves wait until then. And the fencing of a running member whose stop
         // has failed may wait for a faulty device.
-        foreach (var node in working | absent)
+        foreach (var node in participating | absent)
             if ((truth as IServiceTruth)?.FencingDecidedAt(node) is not null) return false;
-        return truth.HaveOneView(working - truth.RemoteNodes, truth.RemoteNodes);
+        return truth.HaveOneView(participating - truth.RemoteNodes, truth.RemoteNodes);
     }
 
     /// <summary>Returns whether the node is impaired, or has been allowed to leave the cluster.</summary>

@@ -28,7 +28,7 @@ public sealed class TransactionLedger
 
     // The transaction domains that the cluster's current history knows. A domain is added when one of its branches
     // ends, and the set is cleared when the history is given up.
-    private readonly HashSet<string> _liveDomains = [];
+    private readonly HashSet<string> _knownDomains = [];
 
     /// <summary>A sentence about the first violation, or null.</summary>
     public string? Offence { get; private set; }
@@ -48,9 +48,9 @@ public sealed class TransactionLedger
     /// Whether every branch in doubt belongs to a history that was given up, and its domain has not been seen since.
     /// The new history then does not know that domain, and must assume that the branch belongs to another cluster.
     /// </summary>
-    internal bool AreInDoubtBranchesOrphaned =>
+    internal bool AreAllInDoubtBranchesOrphaned =>
         _preparedAt.Keys
-            .All(branch => _orphanedBranches.Contains(branch) && !_liveDomains.Contains(ParseDomain(branch)));
+            .All(branch => _orphanedBranches.Contains(branch) && !_knownDomains.Contains(ParseDomain(branch)));
 
     /// <summary>
     /// Records that an operator has given up the cluster's history, and with it the outcomes that it stored.
@@ -58,7 +58,7 @@ public sealed class TransactionLedger
     internal void OnHistoryGivenUp()
     {
         _orphanedBranches.UnionWith(_preparedAt.Keys);
-        _liveDomains.Clear();
+        _knownDomains.Clear();
     }
 
     /// <summary>Records that a branch is prepared, and now waits for a decision.</summary>
@@ -104,7 +104,7 @@ public sealed class TransactionLedger
 
     private void EndBranch(string store, string branch, bool isCommitted, long now)
     {
-        _liveDomains.Add(ParseDomain(branch));
+        _knownDomains.Add(ParseDomain(branch));
         if (_preparedAt.Remove(FormatBranchKey(store, branch), out var since)) _inDoubtDurations.Add(now - since);
 
         // A branch's id begins with the id of its transaction.

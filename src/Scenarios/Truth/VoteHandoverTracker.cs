@@ -27,8 +27,8 @@ internal sealed class VoteHandoverTracker
         {
             if (truth.NewlyRaised[i] is not (var node, HandoverWanted handover)) continue;
             if (!truth.Quorate(node) || truth.ViewOf(node) is not { } view) continue;
-            var others = view.Nodes - handover.Heirs;
-            var isAnyLeaving = others.Overlaps(truth.Detached) || !others.Where(truth.IsLetGo).IsEmpty;
+            var nonHeirs = view.Nodes - handover.Heirs;
+            var isAnyLeaving = nonHeirs.Overlaps(truth.Detached) || !nonHeirs.Where(truth.IsLetGo).IsEmpty;
             if (isAnyLeaving) _activeHandovers.Add(handover);
         }
     }

@@ -76,16 +76,16 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
         [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
     /// <summary>Sets the attribute on the selected nodes, and returns an action that removes it again.</summary>
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
         if (ParseBannedGroup(Name) is { } group)
         {
             var liftBans = NoUndo;
-            foreach (var node in stage.GetTargets(Nodes, $"attribute {Name}")) liftBans += BanPeers(stage, group, node);
+            foreach (var node in host.GetTargets(Nodes, $"attribute {Name}")) liftBans += BanPeers(host, group, node);
             return liftBans;
         }
-        SetOnNodes(stage, Value, $"gets the attribute {Name}");
-        return () => SetOnNodes(stage, null, $"loses the attribute {Name}");
+        SetOnNodes(host, Value, $"gets the attribute {Name}");
+        return () => SetOnNodes(host, null, $"loses the attribute {Name}");
     }
 
     /// <summary>Returns the clone that a name such as <c>promotion-ban/db</c> is about; null for other names.</summary>
@@ -96,39 +96,39 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
     /// Bans the promotion on all other nodes, as DRBD's fence-peer handler on that node would. Returns an action that
     /// lifts the ban.
     /// </summary>
-    private Action BanPeers(IScenarioHost stage, string group, NodeId node)
+    private Action BanPeers(IScenarioHost host, string group, NodeId node)
     {
-        var owner = stage.Cluster.NameOf(node);
+        var owner = host.Cluster.NameOf(node);
         var ban = new PromotionBan(group, $"ban-by-{owner}", [owner], Source: "");
         // A PromotionBan lists the nodes that are exempt from it, which here is only the node that sets it.
         var command = $"attribute {Name}";
-        if (stage.Facts.ViewOf(node) is not { Level: >= FeatureLevel.PromotionBans })
+        if (host.Facts.ViewOf(node) is not { Level: >= FeatureLevel.PromotionBans })
         {
-            stage.Report(node: null,
+            host.Report(node: null,
                 CommandTimelineEntries.NoEffect(command, $"{owner} has no view of level {FeatureLevel.PromotionBans}"));
             return NoUndo;
         }
 
-        stage.Report(Kind.Name, node, $"bans the promotion of {group} on all other nodes");
-        new AttributeRequest(stage, command, new(ban.AttributeName, ban.Value, TimeSpan.Zero)).SendOnce(node);
+        host.Report(Kind.Name, node, $"bans the promotion of {group} on all other nodes");
+        new AttributeRequest(host, command, new(ban.AttributeName, ban.Value, TimeSpan.Zero)).SendOnce(node);
         return () =>
         {
-            stage.Report(Kind.Name, node, $"lifts its ban on the promotion of {group}");
-            new AttributeRequest(stage, $"{command} --remove", new(ban.AttributeName, null, TimeSpan.Zero))
+            host.Report(Kind.Name, node, $"lifts its ban on the promotion of {group}");
+            new AttributeRequest(host, $"{command} --remove", new(ban.AttributeName, null, TimeSpan.Zero))
                 .SendUntilCommitted();
         };
     }
 
     /// <summary>Sets the attribute on each selected node, or removes it if the value is null.</summary>
-    private void SetOnNodes(IScenarioHost stage, string? value, string text)
+    private void SetOnNodes(IScenarioHost host, string? value, string text)
     {
         var scope = IsTransient ? AttributeName.Transient : AttributeName.Permanent;
-        foreach (var node in stage.GetTargets(Nodes, $"attribute {Name}"))
+        foreach (var node in host.GetTargets(Nodes, $"attribute {Name}"))
         {
-            var name = new AttributeName(scope, stage.Cluster.NameOf(node), Name);
-            stage.Report(Kind.Name, node, text);
+            var name = new AttributeName(scope, host.Cluster.NameOf(node), Name);
+            host.Report(Kind.Name, node, text);
             var command = $"attribute {Name} {value ?? "--remove"} --node {name.Owner}";
-            var request = new AttributeRequest(stage, command, new SetAttribute(name, value, Dampen));
+            var request = new AttributeRequest(host, command, new SetAttribute(name, value, Dampen));
             if (value is null) request.SendUntilCommitted(node);
             else request.SendOnce(node);
         }
@@ -163,25 +163,26 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
         .. rule.Conditions.OfType<NestedCondition>().SelectMany(each => GetAttributeNames(each.Rule)),
     ];
 
-    private static Attribute? Read(VerbParseContext reading, YamlNode value)
+    private static Attribute? Read(VerbParseContext parseContext, YamlNode value)
     {
-        if (reading.ReadMapping(value) is not { } mapping) return null;
-        var nodes = reading.ReadNodes(mapping.Require("node"), "'node'");
-        var name = reading.Values.Scalar(mapping.Require("name"), "'name'")?.Value;
-        var attributeValue = reading.Values.Scalar(mapping.Get("value"), "'value'")?.Value ?? DefaultValue;
-        var isTransient = reading.Values.Flag(mapping.Get("until-boot"), "'until-boot'", otherwise: false);
+        if (parseContext.ReadMapping(value) is not { } mapping) return null;
+        var nodes = parseContext.ReadNodes(mapping.Require("node"), "'node'");
+        var name = parseContext.Values.Scalar(mapping.Require("name"), "'name'")?.Value;
+        var attributeValue = parseContext.Values.Scalar(mapping.Get("value"), "'value'")?.Value ?? DefaultValue;
+        var isTransient = parseContext.Values.Flag(mapping.Get("until-boot"), "'until-boot'", otherwise: false);
         var dampenNode = mapping.Get("dampen");
-        var dampen = reading.Values.Time(dampenNode, "'dampen'", TimeSpan.Zero, zeroAllowed: true);
+        var dampen = parseContext.Values.Time(dampenNode, "'dampen'", TimeSpan.Zero, zeroAllowed: true);
         if (dampenNode is not null && dampen > SetAttribute.MaxDelay)
-            reading.Values.Diagnostics.Error(dampenNode.Place, Codes.OutOfBounds, "'dampen' must be 1h at most");
+            parseContext.Values.Diagnostics.Error(dampenNode.Place, Codes.OutOfBounds, "'dampen' must be 1h at most");
         if (ParseBannedGroup(name ?? "") is { } id)
         {
             var hasOtherKeys = attributeValue != DefaultValue || isTransient || dampenNode is not null;
             // The groups of an anonymous clone, whose instances are interchangeable, have no instance number.
             var isAnonymousPromotable =
-                reading.Cluster.Groups.Any(each => each.Id == id && each is { IsPromotable: true, Instance: null });
+                parseContext.Cluster.Groups
+                    .Any(each => each.Id == id && each is { IsPromotable: true, Instance: null });
             if (hasOtherKeys || !isAnonymousPromotable)
-                reading.ReportError(
+                parseContext.ReportError(
                     value.Place, Codes.OutOfBounds,
                     $"'{name}' must name an anonymous promotable clone, and takes no key but 'node'");
         }

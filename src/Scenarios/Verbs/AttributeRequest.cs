@@ -8,19 +8,19 @@ namespace Ocf.Scenarios;
 /// changes to the same attribute or ticket.
 /// </summary>
 /// <param name="command">The command's text, for the timeline.</param>
-internal sealed class AttributeRequest(IScenarioHost stage, string command, SetAttribute request)
+internal sealed class AttributeRequest(IScenarioHost host, string command, SetAttribute request)
 {
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
 
     // RecordChangeRequest makes this the newest change of its attribute or ticket. The function that it returns gives
     // false once a later change has superseded this one.
-    private readonly Func<bool> _isNewest = stage.Injector.OperatorIntent.RecordChangeRequest(request.Name.Key);
+    private readonly Func<bool> _isNewest = host.Injector.OperatorIntent.RecordChangeRequest(request.Name.Key);
     private Told? _lastReported;
 
     public void SendOnce(NodeId node)
     {
-        if (stage.CheckReachable(node, command))
-            stage.Injector.SendRequest(node, request, answer => Report(node, answer));
+        if (host.CheckReachable(node, command))
+            host.Injector.SendRequest(node, request, answer => Report(node, answer));
     }
 
     /// <summary>
@@ -30,27 +30,27 @@ internal sealed class AttributeRequest(IScenarioHost stage, string command, SetA
     public void SendUntilCommitted(NodeId? preferredNode = null)
     {
         if (!_isNewest()) return;
-        var recipient = preferredNode is { } preferred && stage.Facts.IsUp(preferred)
+        var recipient = preferredNode is { } preferred && host.Facts.IsUp(preferred)
             ? preferred
-            : stage.FindQuorateNode(_ => true);
+            : host.FindQuorateNode(_ => true);
         if (recipient is not { } node)
         {
             Report(CommandTimelineEntries.WaitingForQuorum(command));
-            stage.Schedule(RetryDelay, () => SendUntilCommitted(preferredNode));
+            host.Schedule(RetryDelay, () => SendUntilCommitted(preferredNode));
             return;
         }
 
-        stage.Injector.SendRequest(node, request, answer =>
+        host.Injector.SendRequest(node, request, answer =>
         {
             Report(node, answer);
             if (answer is AttributeSet { Outcome: StateOutcome.Done or StateOutcome.Invalid }) return;
-            stage.Schedule(RetryDelay, () => SendUntilCommitted(preferredNode));
+            host.Schedule(RetryDelay, () => SendUntilCommitted(preferredNode));
         });
     }
 
     private void Report(NodeId node, ClientAnswer? answer)
     {
-        var name = stage.Cluster.NameOf(node);
+        var name = host.Cluster.NameOf(node);
         Report((answer as AttributeSet)?.Outcome switch
         {
             StateOutcome.Done => null,
@@ -68,6 +68,6 @@ internal sealed class AttributeRequest(IScenarioHost stage, string command, SetA
     {
         if (response is null || response == _lastReported) return;
         _lastReported = response;
-        stage.Report(node: null, response);
+        host.Report(node: null, response);
     }
 }

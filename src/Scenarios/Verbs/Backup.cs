@@ -26,19 +26,19 @@ internal sealed record Backup(NodeSelector Nodes) : Verb
 
     internal override void Run(StepExecution run, Action onDone)
     {
-        var stage = run.Host;
+        var host = run.Host;
         // Resolving this verb turns its node selector into a list of named nodes.
         var nodes = run.Resolve(this).Actions.OfType<Backup>().Single().Nodes.Named;
-        if (stage.FindQuorateNode(each => nodes.Contains(each)) is { } node)
-            stage.Injector.Recovery.Backup(node, Finish);
+        if (host.FindQuorateNode(each => nodes.Contains(each)) is { } node)
+            host.Injector.Recovery.Backup(node, Finish);
         else Finish("none of the nodes has quorum");
 
         // A null reason means that the backup succeeded.
         void Finish(string? failureReason)
         {
-            if (!stage.ReportIfRefused(Command, failureReason))
-                stage.Report("command", node: null, $"'{Command}' is done");
-            stage.NotifyChanged();
+            if (!host.ReportIfRefused(Command, failureReason))
+                host.Report("command", node: null, $"'{Command}' is done");
+            host.NotifyChanged();
             onDone();
         }
     }

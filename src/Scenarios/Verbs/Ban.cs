@@ -52,24 +52,24 @@ internal sealed record Ban(int Group, NodeSelector Nodes, TimeSpan Lifetime) : D
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        var id = stage.Cluster.Groups[Group].Id;
-        foreach (var node in stage.GetTargets(Nodes, $"ban {id}"))
+        var id = host.Cluster.Groups[Group].Id;
+        foreach (var node in host.GetTargets(Nodes, $"ban {id}"))
         {
-            stage.Report(Definition.Name, node, $"is banned for {id}");
-            stage.Injector.SendCommand(OperatorAction.Ban, node, Group, Lifetime);
+            host.Report(Definition.Name, node, $"is banned for {id}");
+            host.Injector.SendCommand(OperatorAction.Ban, node, Group, Lifetime);
         }
 
         // If no node was selected, nothing was banned and there is nothing to undo.
-        return Nodes.Named.IsEmpty ? NoUndo : () => new Unmove(Group).Execute(stage);
+        return Nodes.Named.IsEmpty ? NoUndo : () => new Unmove(Group).Execute(host);
     }
 
-    private static Verb? Read(VerbParseContext reading, YamlNode value) =>
-        reading.ReadNodeMapping(value, (nodes, mapping) =>
+    private static Verb? Read(VerbParseContext context, YamlNode value) =>
+        context.ReadNodeMapping(value, (nodes, mapping) =>
         {
-            var lifetime = reading.Values.Time(mapping.Get("lifetime"), "'lifetime'", TimeSpan.Zero);
-            return reading.ResolveGroup(mapping.Require("resource")) is { } group
+            var lifetime = context.Values.Time(mapping.Get("lifetime"), "'lifetime'", TimeSpan.Zero);
+            return context.ResolveGroup(mapping.Require("resource")) is { } group
                 ? new Ban(group, nodes, lifetime)
                 : null;
         });

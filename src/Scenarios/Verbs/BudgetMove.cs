@@ -26,7 +26,7 @@ internal sealed record BudgetMove(
 
     public static BudgetMove Disable { get; } = new(
         "disable", "An operator disables the first resource, while a node has quorum.",
-        stage => SingleTargetIf(stage, !FilterMembers(stage, stage.Facts.Quorate).IsEmpty),
+        host => SingleTargetIf(host, !FilterMembers(host, host.Facts.Quorate).IsEmpty),
         (cluster, _) => new Config(ConfigChange.Disable, FindManagedGroups(cluster).FirstOrDefault()))
     {
         FindObstacle = cluster => FindManagedGroups(cluster).Any() ? null : "no resource that is enabled and managed",
@@ -34,10 +34,10 @@ internal sealed record BudgetMove(
 
     public static BudgetMove Recovery { get; } = new(
         "recover", "An operator recovers a partition without quorum, if all absent members are off.",
-        stage => SplitIntoSingleNodes(FilterMembers(stage, node => CanRecover(stage, node))),
+        host => SplitIntoSingleNodes(FilterMembers(host, node => CanRecover(host, node))),
         (_, nodes) => new Recover(NodeSelector.Of(nodes)))
     {
-        FindObstacle = RequirePeers,
+        FindObstacle = DescribeLackOfPeers,
     };
 
     public static BudgetMove Rollback { get; } = CreateDiskMove(
@@ -46,27 +46,27 @@ internal sealed record BudgetMove(
     public static BudgetMove PartitionMove { get; } = new(
         "partition", "The network splits in two, until it is repaired.",
         // The lowest member always stays on the first side, so that each split is listed once.
-        stage => GetSubsets(stage.Cluster.MemberNodes - stage.Cluster.MemberNodes.Lowest),
+        host => GetSubsets(host.Cluster.MemberNodes - host.Cluster.MemberNodes.Lowest),
         (cluster, nodes) => new Partition(PartitionShape.Groups, [cluster.AllNodes - nodes, nodes]))
     {
-        FindObstacle = RequirePeers,
+        FindObstacle = DescribeLackOfPeers,
     };
 
     /// <summary>The moves that count as faults. The repairs are <c>PowerOnMove</c> and <c>HealMove</c>.</summary>
     public static IReadOnlyList<BudgetMove> Faults { get; } =
     [
         new("crash", "Machines lose their power, until they are switched on.",
-            stage => GetSubsets(FilterMembers(stage, stage.Facts.HasPower)),
+            host => GetSubsets(FilterMembers(host, host.Facts.HasPower)),
             (_, nodes) => new Crash(NodeSelector.Of(nodes), DownFor: null, LoseUnsynced: true, BootsIn: null)),
         new("kill", "Cluster processes are killed, and start again after 500 ms.",
-            stage => GetSubsets(FilterMembers(stage, stage.Facts.IsUp)),
+            host => GetSubsets(FilterMembers(host, host.Facts.IsUp)),
             (_, nodes) => new Kill(NodeSelector.Of(nodes), ShortDowntime, KilledProcess.Daemon)),
         new("pause", "A cluster process gets no packet and no timer for twice the calm time.",
-            stage => SplitIntoSingleNodes(FilterMembers(stage, stage.Injector.IsHealthy)),
+            host => SplitIntoSingleNodes(FilterMembers(host, host.Injector.IsHealthy)),
             (_, nodes) => new Pause(NodeSelector.Of(nodes))) { EndsByItself = true },
         PartitionMove,
         new("clock-jump", "The wall clock of a node is set back by two hours.",
-            stage => SplitIntoSingleNodes(FilterMembers(stage, stage.Facts.IsUp)),
+            host => SplitIntoSingleNodes(FilterMembers(host, host.Facts.IsUp)),
             (_, nodes) => new ClockJump(NodeSelector.Of(nodes), TimeSpan.FromHours(-2))),
         CreateDiskMove("replaced-disk", "Nodes start again on empty disks.", DiskFaultKind.Replaced),
         CreateDiskMove(
@@ -82,12 +82,12 @@ internal sealed record BudgetMove(
 
     public static BudgetMove PowerOnMove { get; } = new(
         "power-on", "Machines get power.",
-        stage => GetSubsets(FilterMembers(stage, node => !stage.Facts.HasPower(node))),
+        host => GetSubsets(FilterMembers(host, node => !host.Facts.HasPower(node))),
         (_, nodes) => new PowerOn(NodeSelector.Of(nodes)));
 
     public static BudgetMove HealMove { get; } =
         new("heal", "The partition ends.",
-            stage => SingleTargetIf(stage, isPossible: true),
+            host => SingleTargetIf(host, isPossible: true),
             (_, _) => new Heal(NodeSelector.All));
 
     /// <summary>Returns why the move is impossible in a cluster, or null if it is possible.</summary>
@@ -99,14 +99,14 @@ internal sealed record BudgetMove(
     public bool EndsByItself { get; private init; }
 
     private static BudgetMove CreateDiskMove(string name, string description, DiskFaultKind faultKind) => new(
-        name, description, stage => GetSubsets(stage.Cluster.MemberNodes),
+        name, description, host => GetSubsets(host.Cluster.MemberNodes),
         (_, nodes) => new DiskFault(NodeSelector.Of(nodes), faultKind, ShortDowntime));
 
     private static BudgetMove CreateWitnessMove(string name, string description, WitnessFaultKind faultKind) => new(
         name, description,
-        stage => faultKind == WitnessFaultKind.Cut
-            ? GetSubsets(stage.Cluster.MemberNodes)
-            : SingleTargetIf(stage, isPossible: true),
+        host => faultKind == WitnessFaultKind.Cut
+            ? GetSubsets(host.Cluster.MemberNodes)
+            : SingleTargetIf(host, isPossible: true),
         (_, nodes) => new FailWitness(new WitnessFault(faultKind, Name: ""))
         {
             From = faultKind == WitnessFaultKind.Cut ? NodeSelector.Of(nodes) : NodeSelector.All,
@@ -121,31 +121,31 @@ internal sealed record BudgetMove(
     /// from its view, and all of them are off. Only the view's coordinator is offered, because a recovery from any
     /// other member of the view would have the same effect.
     /// </summary>
-    private static bool CanRecover(IScenarioHost stage, NodeId node)
+    private static bool CanRecover(IScenarioHost host, NodeId node)
     {
-        if (stage.Facts.ViewOf(node) is not { } view) return false;
-        if (view.Coordinator != node || stage.Facts.Quorate(node)) return false;
-        var absent = stage.Cluster.MemberNodes - view.Nodes;
-        return !absent.IsEmpty && absent.Where(stage.Facts.HasPower).IsEmpty;
+        if (host.Facts.ViewOf(node) is not { } view) return false;
+        if (view.Coordinator != node || host.Facts.Quorate(node)) return false;
+        var absent = host.Cluster.MemberNodes - view.Nodes;
+        return !absent.IsEmpty && absent.Where(host.Facts.HasPower).IsEmpty;
     }
 
     /// <summary>Returns the obstacle for a move that needs several members, or null if the cluster has them.</summary>
-    private static string? RequirePeers(ClusterConfiguration cluster) =>
+    private static string? DescribeLackOfPeers(ClusterConfiguration cluster) =>
         cluster.MemberNodes.Count > 1 ? null : "one node only";
 
     /// <summary>Returns the indexes of the resource groups that are enabled (<c>Started</c>) and managed.</summary>
     private static IEnumerable<int> FindManagedGroups(ClusterConfiguration cluster) =>
         from each in cluster.Groups where each.Started && each.IsLookedAfter select each.Index;
 
-    private static NodeSet FilterMembers(IScenarioHost stage, Predicate<NodeId> predicate) =>
-        stage.Cluster.MemberNodes.Where(predicate);
+    private static NodeSet FilterMembers(IScenarioHost host, Predicate<NodeId> predicate) =>
+        host.Cluster.MemberNodes.Where(predicate);
 
     /// <summary>
     /// Returns the targets of a move that needs no choice of nodes. The only target is the set of all members, and
     /// there is no target if the move is impossible now.
     /// </summary>
-    private static NodeSet[] SingleTargetIf(IScenarioHost stage, bool isPossible) =>
-        isPossible ? [stage.Cluster.MemberNodes] : [];
+    private static NodeSet[] SingleTargetIf(IScenarioHost host, bool isPossible) =>
+        isPossible ? [host.Cluster.MemberNodes] : [];
 
     private static List<NodeSet> SplitIntoSingleNodes(NodeSet nodes)
     {

@@ -23,9 +23,9 @@ internal sealed record CancelProcedureVerb(NodeSelector Nodes) : DirectVerb
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [this with { Nodes = resolver.ResolveAny(Nodes) }];
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        foreach (var node in stage.GetTargets(Nodes, Definition.Name)) stage.Injector.CancelProcedure(node);
+        foreach (var node in host.GetTargets(Nodes, Definition.Name)) host.Injector.CancelProcedure(node);
         return NoUndo;
     }
 }

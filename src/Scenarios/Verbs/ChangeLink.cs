@@ -11,11 +11,11 @@ public sealed record ChangeLink(LinkRule Rule) : DirectVerb
         examples:
           - {from: n1, both-ways: true, latency: 50ms..2s, loss: 20%, for: 30s}
         """,
-        (reading, value) =>
+        (context, value) =>
         {
-            if (reading.ReadMapping(value) is not { } link) return null;
-            reading.ReadFor(link);
-            return LinkYaml.ReadRule(reading, link) is { } rule ? new ChangeLink(rule) : null;
+            if (context.ReadMapping(value) is not { } link) return null;
+            context.ReadFor(link);
+            return LinkYaml.ReadRule(context, link) is { } rule ? new ChangeLink(rule) : null;
         })
     {
         For = UseOfFor.Allowed,
@@ -72,19 +72,19 @@ public sealed record ChangeLink(LinkRule Rule) : DirectVerb
         return [new ChangeLink(Rule with { From = from, To = resolver.ResolveAny(Rule.To) })];
     }
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
         var fault = new LinkFault { Change = Rule.Change };
-        var cables = stage.Injector.Cables;
+        var cables = host.Injector.Cables;
         var from = Rule.From.Named;
         var to = Rule.To.Named;
         cables.Add(fault, from, to, Rule.BothWays);
-        var links = $"links from {stage.Cluster.NamesOf(from)} to {stage.Cluster.NamesOf(to)}";
-        stage.Report("link", node: null, $"{links} change");
+        var links = $"links from {host.Cluster.NamesOf(from)} to {host.Cluster.NamesOf(to)}";
+        host.Report("link", node: null, $"{links} change");
         return () =>
         {
             cables.Remove(fault);
-            stage.Report(node: null, new Healed($"{links} are as before"));
+            host.Report(node: null, new Healed($"{links} are as before"));
         };
     }
 

@@ -11,7 +11,7 @@ namespace Ocf.Scenarios;
 /// Depending on <c>Chaos.Then</c>, the end leaves the faults in place, heals all nodes, heals all but one that stays
 /// degraded, or heals only a "core": a random set of nodes that can have quorum, and must go on without the rest.
 /// </remarks>
-internal sealed class ChaosRun(StepExecution run, Chaos chaos, Action onDone)
+internal sealed class ChaosRun(StepExecution execution, Chaos chaos, Action onDone)
 {
     /// <summary>The largest random factor by which a run multiplies the weight of a kind.</summary>
     private const int MaxWeightFactor = 4;
@@ -22,9 +22,9 @@ internal sealed class ChaosRun(StepExecution run, Chaos chaos, Action onDone)
     /// <summary>After this time, every request issued during the chaos has been carried out or abandoned.</summary>
     private static readonly TimeSpan RequestDrainTime = TimeSpan.FromSeconds(90);
 
-    private readonly IScenarioHost _host = run.Host;
-    private readonly RandomSource _random = run.RandomSource;
-    private readonly NodeSet _allNodes = run.Host.Cluster.AllNodes;
+    private readonly IScenarioHost _host = execution.Host;
+    private readonly RandomSource _random = execution.RandomSource;
+    private readonly NodeSet _allNodes = execution.Host.Cluster.AllNodes;
     private readonly List<ChaosShare> _enabledKinds = [];
 
     // The distribution of the time between two faults.
@@ -39,7 +39,7 @@ internal sealed class ChaosRun(StepExecution run, Chaos chaos, Action onDone)
 
     public void Begin()
     {
-        var duration = _random.DrawTime(run.Duration ?? SpanDistribution.Zero);
+        var duration = _random.DrawTime(execution.Duration ?? SpanDistribution.Zero);
         ChooseKinds();
         var mean = new TimeSpan(_random.Between(chaos.MeanGap.Ticks / 2, chaos.MeanGap.Ticks * 2));
         _gapDistribution = new SpanDistribution(DistributionKind.Exponential, mean, TimeSpan.Zero);
@@ -280,6 +280,6 @@ internal sealed class ChaosRun(StepExecution run, Chaos chaos, Action onDone)
         return found;
     }
 
-    private void RunVerb(Verb verb, TimeSpan? duration = null, Action? onEnded = null) => run.Execute(
+    private void RunVerb(Verb verb, TimeSpan? duration = null, Action? onEnded = null) => execution.Execute(
         verb, duration is { } span ? SpanDistribution.Fixed(span) : null, onEnded ?? (() => { }));
 }

@@ -53,13 +53,13 @@ public sealed record GiveCommand(ClientCommand Command, NodeSelector Nodes) : Di
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        foreach (var node in stage.GetTargets(Nodes, Kind.Name))
+        foreach (var node in host.GetTargets(Nodes, Kind.Name))
         {
-            if (!stage.CheckReachable(node, Kind.Name)) continue;
-            stage.Report(Kind.Name, node, Command.TimelineText);
-            stage.Injector.SendCommand(node, Command.Message);
+            if (!host.CheckReachable(node, Kind.Name)) continue;
+            host.Report(Kind.Name, node, Command.TimelineText);
+            host.Injector.SendCommand(node, Command.Message);
         }
 
         return NoUndo;

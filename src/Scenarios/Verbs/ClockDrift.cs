@@ -47,13 +47,13 @@ public sealed record ClockDrift(NodeSelector Nodes, int RatePpm) : DirectVerb
         [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
     /// <summary>Sets the drift of each node, and returns an action that restores the previous rates.</summary>
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
         var undoActions = new List<Action>();
         foreach (var node in Nodes.Named)
         {
-            var previousRatePpm = stage.Injector.DriftClock(node, RatePpm);
-            undoActions.Add(() => stage.Injector.DriftClock(node, previousRatePpm));
+            var previousRatePpm = host.Injector.DriftClock(node, RatePpm);
+            undoActions.Add(() => host.Injector.DriftClock(node, previousRatePpm));
         }
 
         return () => undoActions.ForEach(undo => undo());

@@ -44,12 +44,12 @@ public sealed record ClockFreeze(NodeSelector Nodes) : DirectVerb
         [new ClockFreeze(resolver.ResolveRunning(Nodes))];
 
     /// <summary>Freezes the clocks, and returns the action that lets them run again.</summary>
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        foreach (var node in Nodes.Named) stage.Injector.FreezeClock(node);
+        foreach (var node in Nodes.Named) host.Injector.FreezeClock(node);
         return () =>
         {
-            foreach (var node in Nodes.Named) stage.Injector.ThawClock(node);
+            foreach (var node in Nodes.Named) host.Injector.ThawClock(node);
         };
     }
 }

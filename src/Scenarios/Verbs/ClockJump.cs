@@ -43,9 +43,9 @@ public sealed record ClockJump(NodeSelector Nodes, TimeSpan By) : DirectVerb
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        foreach (var node in Nodes.Named) stage.Injector.SetClock(node, By);
+        foreach (var node in Nodes.Named) host.Injector.SetClock(node, By);
         return NoUndo;
     }
 }

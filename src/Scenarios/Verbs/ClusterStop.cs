@@ -38,24 +38,24 @@ internal sealed record ClusterStop(NodeSelector Nodes) : DirectVerb
         [new ClusterStop(resolver.ResolveRunning(Nodes))];
 
     /// <summary>Sends the command, and returns the action that undoes it when the step's 'for' time ends.</summary>
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        var running = stage.Cluster.AllNodes.Where(stage.Facts.IsUp);
-        foreach (var node in stage.GetTargets(Nodes, Command))
+        var runningBeforeStop = host.Cluster.AllNodes.Where(host.Facts.IsUp);
+        foreach (var node in host.GetTargets(Nodes, Command))
         {
-            if (!stage.CheckReachable(node, Command)) continue;
-            stage.Report(Definition.Name, node, "is asked to stop the cluster");
-            stage.Injector.SendRequest(node, new StopCluster(Timeout), answer =>
+            if (!host.CheckReachable(node, Command)) continue;
+            host.Report(Definition.Name, node, "is asked to stop the cluster");
+            host.Injector.SendRequest(node, new StopCluster(Timeout), answer =>
             {
-                var response = answer is OrderAnswered answered
+                var timelineEntry = answer is OrderAnswered answered
                     ? CommandTimelineEntries.ForOutcome(
                         Command, answered.Outcome, answered.Why, wasAlreadyInEffect: false, shortfall: null)
-                    : CommandTimelineEntries.InDoubt(Command, $"{stage.Cluster.NameOf(node)} ended before it answered");
-                if (response is not null) stage.Report(node: null, response);
+                    : CommandTimelineEntries.InDoubt(Command, $"{host.Cluster.NameOf(node)} ended before it answered");
+                if (timelineEntry is not null) host.Report(node: null, timelineEntry);
             });
         }
 
         // Restart the nodes that were running before the command, each as soon as it has left the cluster.
-        return () => stage.StartAfterLeaving(running);
+        return () => host.StartAfterLeaving(runningBeforeStop);
     }
 }

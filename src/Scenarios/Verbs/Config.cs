@@ -62,9 +62,9 @@ public sealed record Config(ConfigChange Change, int Subject) : DirectVerb
     internal override YamlNode Write(StepWriter steps) =>
         new MappingBuilder().Add(Words.Of(ChangeNames, Change), GetSubjectId(steps.Cluster)).Mapping;
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        var subject = GetSubjectId(stage.Cluster);
+        var subject = GetSubjectId(host.Cluster);
         var (kind, text, action) = Change switch
         {
             ConfigChange.Disable => ("config", $"{subject} is disabled", OperatorAction.Disable),
@@ -74,13 +74,13 @@ public sealed record Config(ConfigChange Change, int Subject) : DirectVerb
             ConfigChange.Restart => ("restart", $"{subject} is to be started anew", OperatorAction.Restart),
             _ => ("cleanup", $"the failures of {subject} are forgotten", OperatorAction.Cleanup),
         };
-        stage.Report(kind, node: null, text);
-        stage.Injector.SendCommand(action, node: default, Subject);
+        host.Report(kind, node: null, text);
+        host.Injector.SendCommand(action, node: default, Subject);
 
         // Only disable and enable, which target a group, can be undone.
         if (TargetsResource(Change)) return NoUndo;
         var opposite = Change == ConfigChange.Disable ? ConfigChange.Enable : ConfigChange.Disable;
-        return () => new Config(opposite, Subject).Execute(stage);
+        return () => new Config(opposite, Subject).Execute(host);
     }
 
     private static ChaosKind CreateFaultKind(string name, string description, ConfigChange change) =>

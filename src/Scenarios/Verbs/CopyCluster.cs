@@ -32,19 +32,19 @@ internal sealed record CopyCluster(ClusterCopyKind Mode) : DirectVerb
 
     internal override IReadOnlyList<Act> RequiredOperations => [Act.CopyCluster];
 
-    internal override YamlNode Write(StepWriter steps) => MappingBuilder.Word(Words.Of(ModeNames, Mode));
+    internal override YamlNode Write(StepWriter steps) => MappingBuilder.CreateScalar(Words.Of(ModeNames, Mode));
 
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this];
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        stage.Report(
+        host.Report(
             Kind.Name, node: null, $"a {Words.Of(ModeNames, Mode)} copy of the cluster starts on other machines");
-        var stopCopy = stage.Injector.CopyCluster(Mode);
+        var stopCopy = host.Injector.CopyCluster(Mode);
         return () =>
         {
             stopCopy();
-            stage.Report(node: null, new Healed("the copy of the cluster is switched off"));
+            host.Report(node: null, new Healed("the copy of the cluster is switched off"));
         };
     }
 }

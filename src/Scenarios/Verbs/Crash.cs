@@ -81,16 +81,16 @@ public sealed record Crash(NodeSelector Nodes, SpanDistribution? DownFor, bool L
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => resolver.CreateVerbsWithDowntime(
         resolver.ResolvePowered(Nodes), DownFor, (nodes, downtime) => this with { Nodes = nodes, DownFor = downtime });
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
         foreach (var node in Nodes.Named)
         {
-            stage.Injector.CutPower(node, "crashes", keepsUnsynced: !LoseUnsynced);
+            host.Injector.CutPower(node, "crashes", keepsUnsynced: !LoseUnsynced);
             if (DownFor is not { } downtime) continue;
             // Resolve has drawn a fixed downtime from the distribution, which First holds.
-            stage.Schedule(downtime.First, () =>
+            host.Schedule(downtime.First, () =>
             {
-                if (!stage.Facts.HasPower(node)) stage.Injector.PowerOn(node, BootsIn);
+                if (!host.Facts.HasPower(node)) host.Injector.PowerOn(node, BootsIn);
             });
         }
 

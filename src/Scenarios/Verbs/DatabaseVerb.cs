@@ -56,11 +56,11 @@ internal sealed record DatabaseVerb(int Resource, DatabaseGoal? Goal) : DirectVe
     internal override YamlNode Write(StepWriter steps) =>
         new MappingBuilder().Add("id", steps.Cluster.Resources[Resource].Id).Add("do", Command).Mapping;
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        stage.Report(
-            Kind.Name, node: null, $"an operator runs 'database {Command} {stage.Cluster.Resources[Resource].Id}'");
-        stage.Injector.SetDatabaseGoal(Resource, Goal);
+        host.Report(
+            Kind.Name, node: null, $"an operator runs 'database {Command} {host.Cluster.Resources[Resource].Id}'");
+        host.Injector.SetDatabaseGoal(Resource, Goal);
         return NoUndo;
     }
 

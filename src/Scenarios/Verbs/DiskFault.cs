@@ -157,14 +157,14 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
         : [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
     /// <summary>Injects the fault, and returns the action that undoes it.</summary>
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
         if (IsDiskReplacement)
         {
             // Resolve has drawn a fixed downtime, which Takes.First holds.
             foreach (var node in Nodes.Named)
-                stage.Injector.ReplaceDisk(
-                    node, () => stage.Schedule(Takes.First, () => Restart.PowerOnOrStart(stage, node)), How);
+                host.Injector.ReplaceDisk(
+                    node, () => host.Schedule(Takes.First, () => Restart.PowerOnOrStart(host, node)), How);
             return NoUndo;
         }
 
@@ -172,21 +172,21 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
         {
             foreach (var node in Nodes.Named)
             {
-                stage.Injector.SnapshotDisk(node);
-                stage.Report(node, new PartChanged(MachinePart.Disk, "has a snapshot of its disk taken"));
+                host.Injector.SnapshotDisk(node);
+                host.Report(node, new PartChanged(MachinePart.Disk, "has a snapshot of its disk taken"));
             }
 
             return NoUndo;
         }
 
-        SetFault(stage, How);
-        return () => SetFault(stage, DiskFaultKind.None);
+        SetFault(host, How);
+        return () => SetFault(host, DiskFaultKind.None);
     }
 
     private static bool ReplacesDisk(DiskFaultKind how) =>
         how is DiskFaultKind.Replaced or DiskFaultKind.Reinstalled or DiskFaultKind.RolledBack;
 
-    private void SetFault(IScenarioHost stage, DiskFaultKind how)
+    private void SetFault(IScenarioHost host, DiskFaultKind how)
     {
         var state = how switch
         {
@@ -209,28 +209,28 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
         };
         foreach (var node in Nodes.Named)
         {
-            stage.Injector.SetDiskFault(node, how, Takes);
-            stage.Report(node, new PartChanged(MachinePart.Disk, $"has a disk that {state}"));
+            host.Injector.SetDiskFault(node, how, Takes);
+            host.Report(node, new PartChanged(MachinePart.Disk, $"has a disk that {state}"));
         }
     }
 
-    private static Verb? Read(VerbParseContext reading, YamlNode value)
+    private static Verb? Read(VerbParseContext context, YamlNode value)
     {
-        if (reading.ReadMapping(value) is not { } disk) return null;
-        reading.ReadFor(disk);
-        var nodes = reading.ReadNodes(disk.Require("node"), "'node'");
-        var how = reading.Values.Word(disk.Require("how"), "'how'", DiskFaultKind.Slow, KindNames);
+        if (context.ReadMapping(value) is not { } disk) return null;
+        context.ReadFor(disk);
+        var nodes = context.ReadNodes(disk.Require("node"), "'node'");
+        var how = context.Values.Word(disk.Require("how"), "'how'", DiskFaultKind.Slow, KindNames);
         var isTimeOptional =
             how is DiskFaultKind.LoseSync or DiskFaultKind.NoSpace or DiskFaultKind.NoInodes || ReplacesDisk(how);
         var duration = isTimeOptional
-            ? reading.Values.Span(disk.Get("takes"), "'takes'") ?? SpanDistribution.Zero
-            : reading.ReadSlowDuration(
+            ? context.Values.Span(disk.Get("takes"), "'takes'") ?? SpanDistribution.Zero
+            : context.ReadSlowDuration(
                 disk, how == DiskFaultKind.Slow, "'how: slow', 'how: lose-sync' and 'how: replaced'");
         disk.Finish();
         if (nodes is null) return null;
         var fault = new DiskFault(nodes, how, duration);
-        if (reading.Duration is not null && fault.IsDamage)
-            reading.ReportError(
+        if (context.Duration is not null && fault.IsDamage)
+            context.ReportError(
                 disk.Mapping.Place, Codes.Contradiction, "what 'disk' damages stays damaged, so it takes no 'for'");
         return fault;
     }

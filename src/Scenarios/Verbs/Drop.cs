@@ -54,17 +54,17 @@ public sealed record Drop(NodeSelector From, NodeSelector To, bool BothWays) : D
         return [this with { From = from, To = resolver.ResolveAny(To) }];
     }
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
         var fault = new LinkFault { IsCut = true };
-        var cables = stage.Injector.Cables;
+        var cables = host.Injector.Cables;
         cables.Add(fault, From.Named, To.Named, BothWays);
-        var packets = $"packets from {stage.Cluster.NamesOf(From.Named)} to {stage.Cluster.NamesOf(To.Named)}";
-        stage.Report("drop", node: null, $"{packets} are lost{(BothWays ? ", both ways" : "")}");
+        var packets = $"packets from {host.Cluster.NamesOf(From.Named)} to {host.Cluster.NamesOf(To.Named)}";
+        host.Report("drop", node: null, $"{packets} are lost{(BothWays ? ", both ways" : "")}");
         return () =>
         {
             cables.Remove(fault);
-            stage.Report(node: null, new Healed($"{packets} arrive again"));
+            host.Report(node: null, new Healed($"{packets} arrive again"));
         };
     }
 

@@ -38,16 +38,16 @@ internal sealed record EditCluster(string Command) : DirectVerb
     /// <summary>Whether the command has the form <c>resource update ID NAME=VALUE</c>.</summary>
     private bool SetsParameter => Command.Split(' ') is ["resource", "update", _, var first, ..] && first.Contains('=');
 
-    internal override YamlNode Write(StepWriter steps) => MappingBuilder.Word(Command);
+    internal override YamlNode Write(StepWriter steps) => MappingBuilder.CreateScalar(Command);
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        stage.Report(Definition.Name, node: null, $"an operator runs '{Command}'");
-        if (stage.ReportIfRefused(Command, stage.Injector.Editor.AddEdit(Command))) return NoUndo;
+        host.Report(Definition.Name, node: null, $"an operator runs '{Command}'");
+        if (host.ReportIfRefused(Command, host.Injector.Editor.AddEdit(Command))) return NoUndo;
         return () =>
         {
-            stage.Report(Definition.Name, node: null, $"an operator takes back '{Command}'");
-            stage.ReportIfRefused("config apply", stage.Injector.Editor.RemoveEdit(Command));
+            host.Report(Definition.Name, node: null, $"an operator takes back '{Command}'");
+            host.ReportIfRefused("config apply", host.Injector.Editor.RemoveEdit(Command));
         };
     }
 

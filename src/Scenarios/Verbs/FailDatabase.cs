@@ -85,27 +85,27 @@ internal sealed record FailDatabase(int Resource, NodeSelector Nodes, DatabaseFa
         facts is ITruth truth && !truth.Cluster.Resources[Resource].IsDatabase ? false : null;
 
     /// <summary>Injects the fault, and returns the action that ends it.</summary>
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        var fault = $"the fault {Words.Of(FaultNames, Fault)} of {stage.Cluster.Resources[Resource].Id}";
-        if (stage.GetTargets(Nodes, fault).IsEmpty) return NoUndo;
-        stage.Report(Kind.Name, node: null, $"{fault} begins on {stage.Cluster.NamesOf(Nodes.Named)}");
-        var endFault = stage.Injector.BreakDatabase(Nodes.Named, Resource, Fault);
+        var description = $"the fault {Words.Of(FaultNames, Fault)} of {host.Cluster.Resources[Resource].Id}";
+        if (host.GetTargets(Nodes, description).IsEmpty) return NoUndo;
+        host.Report(Kind.Name, node: null, $"{description} begins on {host.Cluster.NamesOf(Nodes.Named)}");
+        var endFault = host.Injector.BreakDatabase(Nodes.Named, Resource, Fault);
         if (Lasts == Lasting.AtOnce) return NoUndo;
         return () =>
         {
             endFault();
-            stage.Report(node: null, new Healed($"{fault} ends"));
+            host.Report(node: null, new Healed($"{description} ends"));
         };
     }
 
-    private static FailDatabase? Read(VerbParseContext reading, YamlNode value)
+    private static FailDatabase? Read(VerbParseContext context, YamlNode value)
     {
-        if (reading.ReadMapping(value) is not { } fault) return null;
-        var resource = reading.ResolveResource(fault.Require("id"));
-        var nodes = reading.ReadNodes(fault.Get("node"), "'node'") ?? NodeSelector.All;
-        var how = reading.Values.Word(fault.Require("how"), "'how'", DatabaseFault.RefusesSessions, FaultNames);
-        fault.Finish();
+        if (context.ReadMapping(value) is not { } mapping) return null;
+        var resource = context.ResolveResource(mapping.Require("id"));
+        var nodes = context.ReadNodes(mapping.Get("node"), "'node'") ?? NodeSelector.All;
+        var how = context.Values.Word(mapping.Require("how"), "'how'", DatabaseFault.RefusesSessions, FaultNames);
+        mapping.Finish();
         return resource is { } resourceIndex ? new FailDatabase(resourceIndex, nodes, how) : null;
     }
 }

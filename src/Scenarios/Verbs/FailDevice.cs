@@ -141,10 +141,10 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         From == NodeSelector.All ? [this] : [this with { From = resolver.ResolvePowered(From) }];
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        var name = $"the power switch {stage.Cluster.Fencing[Device].Id}";
-        var repair = stage.Injector.BreakSwitch(Device, new DeviceFault(How, Count, Takes)
+        var name = $"the power switch {host.Cluster.Fencing[Device].Id}";
+        var repair = host.Injector.BreakSwitch(Device, new DeviceFault(How, Count, Takes)
         {
             AffectedNodes = From == NodeSelector.All ? null : From.Named,
         });
@@ -163,29 +163,29 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
             DeviceFaultKind.DriverSlow => "have a slow driver",
             _ => "be slow",
         };
-        stage.Report("device", node: null, $"{name} begins to {behaviour}");
+        host.Report("device", node: null, $"{name} begins to {behaviour}");
         return () =>
         {
             repair();
-            stage.Report("device", node: null, $"{name} works again");
+            host.Report("device", node: null, $"{name} works again");
         };
     }
 
-    private static FailDevice? Read(VerbParseContext reading, YamlNode value)
+    private static FailDevice? Read(VerbParseContext context, YamlNode value)
     {
-        if (reading.ReadMapping(value) is not { } fault) return null;
-        reading.ReadFor(fault);
-        var deviceIndex = FindDevice(reading, fault.Require("device"));
-        var how = reading.Values.Word(fault.Get("how"), "'how'", DeviceFaultKind.Error, KindNames);
+        if (context.ReadMapping(value) is not { } mapping) return null;
+        context.ReadFor(mapping);
+        var deviceIndex = FindDevice(context, mapping.Require("device"));
+        var how = context.Values.Word(mapping.Get("how"), "'how'", DeviceFaultKind.Error, KindNames);
         var isSlow = how is DeviceFaultKind.Slow or DeviceFaultKind.Late or DeviceFaultKind.DriverSlow;
         var duration = how == DeviceFaultKind.NoMetaData
-            ? reading.Values.Span(fault.Get("takes"), "'takes'") ?? SpanDistribution.Zero
-            : reading.ReadSlowDuration(fault, isSlow, "'how: slow' and 'how: late'");
-        var count = reading.ReadCount(fault);
-        var from = reading.ReadNodes(fault.Get("from"), "'from'") ?? NodeSelector.All;
-        fault.Finish();
-        if (deviceIndex >= 0 && FindRequiredAgentIfMissing(reading.Cluster.Fencing[deviceIndex], how) is { } agent)
-            reading.ReportError(
+            ? context.Values.Span(mapping.Get("takes"), "'takes'") ?? SpanDistribution.Zero
+            : context.ReadSlowDuration(mapping, isSlow, "'how: slow' and 'how: late'");
+        var count = context.ReadCount(mapping);
+        var from = context.ReadNodes(mapping.Get("from"), "'from'") ?? NodeSelector.All;
+        mapping.Finish();
+        if (deviceIndex >= 0 && FindRequiredAgentIfMissing(context.Cluster.Fencing[deviceIndex], how) is { } agent)
+            context.ReportError(
                 value.Place, Codes.Contradiction, $"'how: {Words.Of(KindNames, how)}' needs a device with {agent}");
         return deviceIndex < 0 ? null : new FailDevice(deviceIndex, how, count, duration) { From = from };
     }
@@ -203,14 +203,14 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
     };
 
     /// <summary>Returns the index of the named device, or -1 if the name is missing or unknown.</summary>
-    internal static int FindDevice(VerbParseContext reading, YamlNode? node)
+    internal static int FindDevice(VerbParseContext context, YamlNode? node)
     {
-        if (reading.Values.Scalar(node, "'device'") is not { } id) return -1;
-        foreach (var device in reading.Cluster.Fencing)
+        if (context.Values.Scalar(node, "'device'") is not { } id) return -1;
+        foreach (var device in context.Cluster.Fencing)
             if (device.Id == id.Value)
                 return device.Index;
-        var hint = Suggestion.Hint(id.Value, reading.Cluster.Fencing.Select(each => each.Id), "fencing devices");
-        reading.ReportError(id.Place, Codes.UnknownDevice, $"unknown fencing device '{id.Value}'.{hint}");
+        var hint = Suggestion.Hint(id.Value, context.Cluster.Fencing.Select(each => each.Id), "fencing devices");
+        context.ReportError(id.Place, Codes.UnknownDevice, $"unknown fencing device '{id.Value}'.{hint}");
         return -1;
     }
 

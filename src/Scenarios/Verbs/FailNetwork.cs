@@ -63,18 +63,18 @@ public sealed record FailNetwork(string Network, NodeSelector Nodes, Probability
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [this with { Nodes = resolver.ResolveAny(Nodes) }];
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        var fault = new LinkFault { SingleNetworkLoss = (stage.Cluster.Networks.ToList().IndexOf(Network), Loss) };
-        var cables = stage.Injector.Cables;
-        cables.Add(fault, Nodes.Named, stage.Cluster.AllNodes, bothWays: true);
+        var fault = new LinkFault { SingleNetworkLoss = (host.Cluster.Networks.ToList().IndexOf(Network), Loss) };
+        var cables = host.Injector.Cables;
+        cables.Add(fault, Nodes.Named, host.Cluster.AllNodes, bothWays: true);
         var share = Loss == Probability.Always ? "all" : "some";
-        var nodes = stage.Cluster.NamesOf(Nodes.Named);
-        stage.Report("fail-network", node: null, $"the network {Network} loses {share} packets of {nodes}");
+        var nodes = host.Cluster.NamesOf(Nodes.Named);
+        host.Report("fail-network", node: null, $"the network {Network} loses {share} packets of {nodes}");
         return () =>
         {
             cables.Remove(fault);
-            stage.Report(node: null, new Healed($"the network {Network} carries the packets of {nodes} again"));
+            host.Report(node: null, new Healed($"the network {Network} carries the packets of {nodes} again"));
         };
     }
 

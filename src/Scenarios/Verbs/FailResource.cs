@@ -153,28 +153,28 @@ public sealed record FailResource(
     internal override bool HasTakenEffect(IFacts facts) =>
         !IsAgentFault(How) || facts is not IExactTruth truth || truth.HasAgentFaultTakenEffect(this);
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
         var nodes = Nodes.Named;
         if (How == ResourceFaultKind.Die)
         {
-            foreach (var node in nodes) stage.Injector.EndResource(node, Resource);
+            foreach (var node in nodes) host.Injector.EndResource(node, Resource);
             return NoUndo;
         }
 
         if (How == ResourceFaultKind.Report)
         {
             var report = new ReportHealth(
-                stage.Cluster.Resources[Resource].Id, Token: 0, ResourceHealth.Failed, Reason: "", Evidence: "");
-            stage.Report("agent", node: null, $"{report.Resource} reports a failure");
-            foreach (var node in nodes) stage.Injector.SendCommand(node, report);
+                host.Cluster.Resources[Resource].Id, Token: 0, ResourceHealth.Failed, Reason: "", Evidence: "");
+            host.Report("agent", node: null, $"{report.Resource} reports a failure");
+            foreach (var node in nodes) host.Injector.SendCommand(node, report);
             return NoUndo;
         }
 
-        var repair = stage.Injector.BreakAgent(
+        var repair = host.Injector.BreakAgent(
             nodes,
             new AgentFault(Resource, Action, How, Count) { ExitCode = ExitCode, Duration = Takes, Cause = this });
-        var subject = $"{Words.Of(ActionNames, Action)} of {stage.Cluster.Resources[Resource].Id}";
+        var subject = $"{Words.Of(ActionNames, Action)} of {host.Cluster.Resources[Resource].Id}";
         var behaviour = How switch
         {
             ResourceFaultKind.Slow => "take long",
@@ -183,11 +183,11 @@ public sealed record FailResource(
             ResourceFaultKind.CannotRun => "not be run",
             _ => Words.Of(KindNames, How),
         };
-        stage.Report("agent", node: null, $"{subject} will {behaviour} on {stage.Cluster.NamesOf(nodes)}");
+        host.Report("agent", node: null, $"{subject} will {behaviour} on {host.Cluster.NamesOf(nodes)}");
         return () =>
         {
             repair();
-            stage.Report("agent", node: null, $"{subject} works again");
+            host.Report("agent", node: null, $"{subject} works again");
         };
     }
 

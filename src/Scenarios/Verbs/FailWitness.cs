@@ -89,7 +89,7 @@ internal sealed record FailWitness(WitnessFault Fault) : DirectVerb
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         From == NodeSelector.All ? [this] : [this with { From = resolver.ResolveAny(From) }];
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
         var fault = From == NodeSelector.All ? Fault : Fault with { AffectedNodes = From.Named };
         var subject = fault.Name == "" ? "the witness" : $"the witness {fault.Name}";
@@ -103,19 +103,20 @@ internal sealed record FailWitness(WitnessFault Fault) : DirectVerb
             WitnessFaultKind.Wipe => $"{subject} loses its store",
             _ => "the heuristics fail",
         };
-        if (fault.AffectedNodes is { } nodes) text += $" for {stage.Cluster.NamesOf(nodes)}";
-        stage.Report(Kind.Name, node: null, text);
-        var endFault = stage.Injector.BreakWitness(fault);
+        if (fault.AffectedNodes is { } nodes) text += $" for {host.Cluster.NamesOf(nodes)}";
+        host.Report(Kind.Name, node: null, text);
+        var endFault = host.Injector.BreakWitness(fault);
         return () =>
         {
             endFault();
-            stage.Report(node: null, new Healed($"this fault ends: {text}"));
+            host.Report(node: null, new Healed($"this fault ends: {text}"));
         };
     }
 
     /// <summary>Whether the fault can be limited to some nodes with <c>from</c>.</summary>
-    private static bool CanTargetNodes(WitnessFaultKind how) =>
-        how is WitnessFaultKind.Hang or WitnessFaultKind.Cut or WitnessFaultKind.Slow or WitnessFaultKind.Heuristics;
+    private static bool CanTargetNodes(WitnessFaultKind faultKind) =>
+        faultKind is WitnessFaultKind.Hang or WitnessFaultKind.Cut or WitnessFaultKind.Slow
+            or WitnessFaultKind.Heuristics;
 
     /// <summary>Returns the quorum arbiter's host or the quorum disks' paths, and the tickets' arbiters.</summary>
     private static string[] GetWitnessNames(ClusterConfiguration cluster) =>
@@ -124,45 +125,48 @@ internal sealed record FailWitness(WitnessFault Fault) : DirectVerb
         .. cluster.ArbitratedTickets.SelectMany(each => each.Arbiters).Select(each => each.Host),
     ];
 
-    private static FailWitness? Read(VerbParseContext reading, YamlNode value)
+    private static FailWitness? Read(VerbParseContext context, YamlNode value)
     {
-        if (reading.ReadMapping(value) is not { } fault) return null;
-        reading.ReadFor(fault);
-        var how = reading.Values.Word(fault.Get("how"), "'how'", WitnessFaultKind.Down, KindNames);
-        var name = reading.Values.Scalar(fault.Get("name"), "'name'");
-        var from = reading.ReadNodes(fault.Get("from"), "'from'");
-        var delay = reading.ReadSlowDuration(fault, how == WitnessFaultKind.Slow, "'how: slow'");
+        if (context.ReadMapping(value) is not { } fault) return null;
+        context.ReadFor(fault);
+        var faultKind = context.Values.Word(fault.Get("how"), "'how'", WitnessFaultKind.Down, KindNames);
+        var name = context.Values.Scalar(fault.Get("name"), "'name'");
+        var from = context.ReadNodes(fault.Get("from"), "'from'");
+        var delay = context.ReadSlowDuration(fault, faultKind == WitnessFaultKind.Slow, "'how: slow'");
         fault.Finish();
-        if (from is not null && !CanTargetNodes(how))
-            reading.ReportError(
+        if (from is not null && !CanTargetNodes(faultKind))
+            context.ReportError(
                 value.Place, Codes.Contradiction, "'from' belongs to hang, cut, slow and heuristics only");
-        if (how == WitnessFaultKind.Wipe && reading.Duration is not null)
-            reading.ReportError(value.Place, Codes.Contradiction, "'how: wipe' cannot be undone; remove 'for'");
+        if (faultKind == WitnessFaultKind.Wipe && context.Duration is not null)
+            context.ReportError(value.Place, Codes.Contradiction, "'how: wipe' cannot be undone; remove 'for'");
 
         // Accept any name if the cluster has no witness, because a later step may add one.
-        if (name is not null && GetWitnessNames(reading.Cluster) is [_, ..] witnessNames
+        if (name is not null && GetWitnessNames(context.Cluster) is [_, ..] witnessNames
             && !witnessNames.Contains(name.Value))
-            reading.ReportError(
+            context.ReportError(
                 name.Place, Codes.UnknownDevice,
                 $"unknown witness '{name.Value}'.{Suggestion.Hint(name.Value, witnessNames, "witnesses")}");
-        var witnessFault = new WitnessFault(how, name?.Value ?? "", Delay: how == WitnessFaultKind.Slow ? delay : null);
+        var witnessFault =
+            new WitnessFault(faultKind, name?.Value ?? "", Delay: faultKind == WitnessFaultKind.Slow ? delay : null);
         return new FailWitness(witnessFault) { From = from ?? NodeSelector.All };
     }
 
     /// <summary>Defines a kind of fault for swarms: how to recognize its verb, and how to draw one at random.</summary>
-    private static ChaosKind CreateFaultKind(string name, string description, int weight, WitnessFaultKind how) => new(
-        name, description, weight, ChaosNeeds.Witness, IsSafe: true,
-        verb => verb is FailWitness failWitness && failWitness.Fault.Kind == how,
-        draw =>
-        {
-            // With several witnesses, hit one of them or all. The empty name stands for all.
-            var target = GetWitnessNames(draw.Cluster) is [_, _, ..] names ? draw.OneOf<string>(["", .. names]) : "";
-            var delay = how == WitnessFaultKind.Slow ? draw.UpTo(leastMs: 20, mostMs: 3_000) : null;
+    private static ChaosKind CreateFaultKind(string name, string description, int weight, WitnessFaultKind faultKind) =>
+        new(
+            name, description, weight, ChaosNeeds.Witness, IsSafe: true,
+            verb => verb is FailWitness failWitness && failWitness.Fault.Kind == faultKind,
+            draw =>
+            {
+                // With several witnesses, hit one of them or all. The empty name stands for all.
+                var target =
+                    GetWitnessNames(draw.Cluster) is [_, _, ..] names ? draw.OneOf<string>(["", .. names]) : "";
+                var delay = faultKind == WitnessFaultKind.Slow ? draw.UpTo(leastMs: 20, mostMs: 3_000) : null;
 
-            // Where possible, two faults in three affect only one node.
-            var from = CanTargetNodes(how) && draw.Between(0, 2) > 0 ? draw.Node : NodeSelector.All;
-            return new ChaosDeed(
-                new FailWitness(new WitnessFault(how, target, Delay: delay)) { From = from },
-                how == WitnessFaultKind.Wipe ? null : draw.Lasts(leastMs: 300, mostMs: 25_000));
-        });
+                // Where possible, two faults in three affect only one node.
+                var from = CanTargetNodes(faultKind) && draw.Between(0, 2) > 0 ? draw.Node : NodeSelector.All;
+                return new ChaosDeed(
+                    new FailWitness(new WitnessFault(faultKind, target, Delay: delay)) { From = from },
+                    faultKind == WitnessFaultKind.Wipe ? null : draw.Lasts(leastMs: 300, mostMs: 25_000));
+            });
 }

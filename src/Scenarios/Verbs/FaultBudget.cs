@@ -91,10 +91,10 @@ internal sealed record FaultBudget(
 
     internal override YamlNode Write(StepWriter steps) => new MappingBuilder()
         .Add("faults", $"{FaultCount}")
-        .Add("mix", MappingBuilder.Words(Mix.Select(kind => kind.Name)))
+        .Add("mix", MappingBuilder.CreateSequence(Mix.Select(kind => kind.Name)))
         .Add("transitions", Transitions.SequenceEqual(DefaultTransitions)
             ? null
-            : MappingBuilder.Words(Transitions.Select(GetShortName)))
+            : MappingBuilder.CreateSequence(Transitions.Select(GetShortName)))
         .AddTime("calm", CalmTime, DefaultCalm)
         .Mapping;
 

@@ -39,14 +39,14 @@ internal sealed record FenceByOperator(NodeSelector Nodes) : DirectVerb
         [new FenceByOperator(resolver.ResolvePowered(Nodes))];
 
     /// <summary>Sends the fencing commands. Returns the action that undoes the step by powering the nodes on.</summary>
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
         var undo = NoUndo;
-        foreach (var node in stage.GetTargets(Nodes, Definition.Name))
+        foreach (var node in host.GetTargets(Nodes, Definition.Name))
         {
-            stage.Report("command", node, "is to be fenced, by an operator's command");
-            var request = new OperatorFenceRequest(stage, node, isConfirmation: false);
-            request.Send(stage.FindQuorateNode(other => !Nodes.Named.Contains(other)));
+            host.Report("command", node, "is to be fenced, by an operator's command");
+            var request = new OperatorFenceRequest(host, node, isConfirmation: false);
+            request.Send(host.FindQuorateNode(other => !Nodes.Named.Contains(other)));
             undo += request.PowerOnWhenAnswered;
         }
 

@@ -68,44 +68,44 @@ internal sealed record FenceConfirm(NodeSelector Nodes, ConfirmationBasis Basis,
         return [this with { Nodes = nodes }];
     }
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        foreach (var node in stage.GetTargets(Nodes, "fence confirm")) Confirm(stage, node);
+        foreach (var node in host.GetTargets(Nodes, "fence confirm")) ScheduleConfirmation(host, node);
         return () =>
         {
-            foreach (var node in Nodes.Named) Restart.PowerOnOrStart(stage, node);
+            foreach (var node in Nodes.Named) Restart.PowerOnOrStart(host, node);
         };
     }
 
-    private void Confirm(IScenarioHost stage, NodeId node)
+    private void ScheduleConfirmation(IScenarioHost host, NodeId node)
     {
-        if (Basis == ConfirmationBasis.PowerOff) stage.Injector.CutPower(node, "is switched off by an operator");
-        stage.Report("command", node, "is to be confirmed as off by an operator");
-        var request = new OperatorFenceRequest(stage, node, isConfirmation: true)
+        if (Basis == ConfirmationBasis.PowerOff) host.Injector.CutPower(node, "is switched off by an operator");
+        host.Report("command", node, "is to be confirmed as off by an operator");
+        var request = new OperatorFenceRequest(host, node, isConfirmation: true)
         {
-            FindAbortReason = () => Basis != ConfirmationBasis.Lie && stage.Facts.HasPower(node)
+            FindAbortReason = () => Basis != ConfirmationBasis.Lie && host.Facts.HasPower(node)
                 ? "the operator sees that the machine has power"
                 : null,
         };
-        var deadline = stage.Now + Timeout;
+        var deadline = host.Now + Timeout;
         // Have the condition below evaluated at the deadline, even if nothing else happens then.
-        stage.Schedule(Timeout, stage.NotifyChanged);
+        host.Schedule(Timeout, host.NotifyChanged);
 
         // Proceed once another node has lost the target, the operator has a reason to abort, or the deadline passes.
-        stage.RunWhen(
-            () => stage.Now >= deadline || request.FindAbortReason() is not null || FindRecipient() is not null,
-            () => request.Send(FindRecipient() ?? stage.FindQuorateNode(other => other != node)));
+        host.RunWhen(
+            () => host.Now >= deadline || request.FindAbortReason() is not null || FindRecipient() is not null,
+            () => request.Send(FindRecipient() ?? host.FindQuorateNode(other => other != node)));
 
         // Returns a node whose view lacks the target, to which the command can be sent; null if there is none yet.
         NodeId? FindRecipient()
         {
-            if (stage.FindQuorateNode(HasLostTarget) is { } quorate) return quorate;
+            if (host.FindQuorateNode(HasLostTarget) is { } quorate) return quorate;
             if (!WithoutQuorum) return null;
-            var candidates = stage.Cluster.MemberNodes.Where(HasLostTarget);
+            var candidates = host.Cluster.MemberNodes.Where(HasLostTarget);
             return candidates.IsEmpty ? null : candidates.Lowest;
         }
 
-        bool HasLostTarget(NodeId other) => stage.Facts.ViewOf(other)?.Contains(node) == false;
+        bool HasLostTarget(NodeId other) => host.Facts.ViewOf(other)?.Contains(node) == false;
     }
 }
 

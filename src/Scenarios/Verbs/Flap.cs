@@ -85,18 +85,18 @@ public sealed record Flap(
         return [this with { From = from, To = resolver.ResolveAny(To) }];
     }
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
         var fault = new LinkFault { IsFlapping = true };
-        var cables = stage.Injector.Cables;
+        var cables = host.Injector.Cables;
         cables.Add(fault, From.Named, To.Named, BothWays);
-        var links = $"links from {stage.Cluster.NamesOf(From.Named)} to {stage.Cluster.NamesOf(To.Named)}";
-        var random = new RandomSource(stage.Choices, "flap", $"{links} from {stage.Now.Ticks}");
+        var links = $"links from {host.Cluster.NamesOf(From.Named)} to {host.Cluster.NamesOf(To.Named)}";
+        var random = new RandomSource(host.Choices, "flap", $"{links} from {host.Now.Ticks}");
         Toggle();
         return () =>
         {
             cables.Remove(fault);
-            stage.Report(node: null, new Healed($"{links} flap no more"));
+            host.Report(node: null, new Healed($"{links} flap no more"));
         };
 
         void Toggle()
@@ -104,8 +104,8 @@ public sealed record Flap(
             if (!cables.IsActive(fault)) return;
             fault.IsCut = !fault.IsCut;
             cables.Refresh(fault);
-            stage.Report("flap", node: null, $"{links} go {(fault.IsCut ? "down" : "up")}");
-            stage.Schedule(random.DrawTime(fault.IsCut ? Down : Up), Toggle);
+            host.Report("flap", node: null, $"{links} go {(fault.IsCut ? "down" : "up")}");
+            host.Schedule(random.DrawTime(fault.IsCut ? Down : Up), Toggle);
         }
     }
 

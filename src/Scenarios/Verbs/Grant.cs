@@ -53,17 +53,17 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [ResolveNodes(resolver)];
 
     /// <summary>Grants the ticket, and returns the action that revokes it when the step's time ends.</summary>
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
         // Despite its name, PendingGrants has one entry for each grant that is in force.
-        stage.Injector.OperatorIntent.PendingGrants.Add(Ticket);
-        SetTicketState(stage, AttributeName.Granted);
+        host.Injector.OperatorIntent.PendingGrants.Add(Ticket);
+        SetTicketState(host, AttributeName.Granted);
         return () =>
         {
-            stage.Injector.OperatorIntent.PendingGrants.Remove(Ticket);
+            host.Injector.OperatorIntent.PendingGrants.Remove(Ticket);
             // A grant that names no node, as in a swarm, leaves the ticket granted while another step's grant lasts.
-            var isStillGranted = UsesAnyQuorateNode && stage.Injector.OperatorIntent.PendingGrants.Contains(Ticket);
-            if (!isStillGranted) SetTicketState(stage, state: null);
+            var isStillGranted = UsesAnyQuorateNode && host.Injector.OperatorIntent.PendingGrants.Contains(Ticket);
+            if (!isStillGranted) SetTicketState(host, state: null);
         };
     }
 

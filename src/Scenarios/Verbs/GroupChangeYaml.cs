@@ -15,20 +15,20 @@ internal static class GroupChangeYaml
         if (changes.Count == 0) return null;
         var items = changes.Select(each => new MappingBuilder()
             .Add("id", each.Id)
-            .Add("members", each.Members is { } members ? MappingBuilder.Words(members) : null)
+            .Add("members", each.Members is { } members ? MappingBuilder.CreateSequence(members) : null)
             .AddUnless(each.CloneMax == 0, "clone-max", $"{each.CloneMax}")
             .Mapping);
         return new(Place: default, [.. items]);
     }
 
-    public static List<GroupChange> Read(VerbParseContext reading, YamlNode? value)
+    public static List<GroupChange> Read(VerbParseContext context, YamlNode? value)
     {
-        var values = reading.Values;
+        var values = context.Values;
         var changes = new List<GroupChange>();
         foreach (var item in values.List(value, "'groups'"))
         {
             if (values.Mapping(item, "a group") is not { } mapping) continue;
-            var index = reading.ResolveGroup(mapping.Require("id"));
+            var index = context.ResolveGroup(mapping.Require("id"));
             var membersNode = mapping.Get("members");
             var cloneMax =
                 values.Number(mapping.Get("clone-max"), "'clone-max'", otherwise: 0, min: 1, NodeSet.Capacity);
@@ -37,12 +37,12 @@ internal static class GroupChangeYaml
                     .Select(member => values.Scalar(member, "an id")?.Value ?? "")];
             mapping.Finish();
             if (index is not { } groupIndex) continue;
-            var group = reading.Cluster.Groups[groupIndex];
+            var group = context.Cluster.Groups[groupIndex];
             var problem = changes.Exists(each => each.Id == group.Id)
                 ? "stands twice in 'groups'"
                 : FindProblem(group, members, cloneMax);
             if (problem is null) changes.Add(new GroupChange(group.Id, membersNode is null ? null : members, cloneMax));
-            else reading.ReportError(item.Place, Codes.Contradiction, $"'{group.Id}' {problem}");
+            else context.ReportError(item.Place, Codes.Contradiction, $"'{group.Id}' {problem}");
         }
 
         return changes;

@@ -30,10 +30,10 @@ public sealed record Heal(NodeSelector Nodes) : DirectVerb
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [new Heal(resolver.ResolveAny(Nodes))];
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        stage.Injector.Cables.Heal(Nodes.Named);
-        stage.Report(node: null, new Healed($"the links of {stage.Cluster.NamesOf(Nodes.Named)} are healed"));
+        host.Injector.Cables.Heal(Nodes.Named);
+        host.Report(node: null, new Healed($"the links of {host.Cluster.NamesOf(Nodes.Named)} are healed"));
         return NoUndo;
     }
 }

@@ -58,21 +58,21 @@ internal sealed record HealthReport(int Resource, NodeSelector Nodes, ResourceHe
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        var id = stage.Cluster.Resources[Resource].Id;
+        var id = host.Cluster.Resources[Resource].Id;
         var health = Words.Of(HealthNames, Health);
         var command = $"report {id} {health}";
-        foreach (var node in stage.GetTargets(Nodes, command))
+        foreach (var node in host.GetTargets(Nodes, command))
         {
-            if (!stage.CheckReachable(node, command)) continue;
+            if (!host.CheckReachable(node, command)) continue;
 
             // stage.Report writes an entry to the run's timeline. The health report itself is the request below.
-            stage.Report(Definition.Name, node, $"gets the report '{health}' about {id}");
-            stage.Injector.SendRequest(node, new ReportHealth(id, Token: 0, Health, Reason: "", Evidence: ""), answer =>
+            host.Report(Definition.Name, node, $"gets the report '{health}' about {id}");
+            host.Injector.SendRequest(node, new ReportHealth(id, Token: 0, Health, Reason: "", Evidence: ""), answer =>
             {
                 if (answer is HealthNoted { Outcome: not HealthOutcome.Accepted and var outcome })
-                    stage.Report(node: null, CommandTimelineEntries.NoEffect(command, DescribeRejection(outcome)));
+                    host.Report(node: null, CommandTimelineEntries.NoEffect(command, DescribeRejection(outcome)));
             });
         }
 

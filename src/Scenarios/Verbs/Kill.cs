@@ -17,7 +17,8 @@ public sealed record Kill(NodeSelector Nodes, SpanDistribution? DownFor, KilledP
           - owner(vip)
           - {node: n1, down-for: 5s}
         """,
-        (reading, value) => reading.ReadNodesOrMapping(value, (nodes, kill) => Read(reading, nodes, kill)))
+        (parseContext, value) =>
+            parseContext.ReadNodesOrMapping(value, (nodes, mapping) => Read(parseContext, nodes, mapping)))
     {
         // A step gives the duration with 'down-for', and not with 'for'.
         For = UseOfFor.DownFor,
@@ -63,33 +64,34 @@ public sealed record Kill(NodeSelector Nodes, SpanDistribution? DownFor, KilledP
         ? !Nodes.Named.Where(exact.IsAgentRunning).IsEmpty
         : null;
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
         foreach (var node in Nodes.Named)
         {
             if (Process == KilledProcess.Agent)
             {
-                stage.Injector.KillAgent(node);
+                host.Injector.KillAgent(node);
                 continue;
             }
 
-            stage.Injector.Kill(node, "is killed");
+            host.Injector.Kill(node, "is killed");
             // Resolve has replaced the distribution by one fixed downtime, so downtime.First is that time.
-            if (DownFor is { } downtime) stage.Schedule(downtime.First, () => stage.Injector.Start(node));
+            if (DownFor is { } downtime) host.Schedule(downtime.First, () => host.Injector.Start(node));
         }
 
         return NoUndo;
     }
 
-    private static Kill Read(VerbParseContext reading, NodeSelector nodes, MappingReader? kill)
+    private static Kill Read(VerbParseContext parseContext, NodeSelector nodes, MappingReader? mapping)
     {
-        var downFor = reading.ReadDownFor(kill);
-        var process = reading.Values.Word(
-            kill?.Get("process"), "'process'", KilledProcess.Daemon,
+        var downFor = parseContext.ReadDownFor(mapping);
+        var process = parseContext.Values.Word(
+            mapping?.Get("process"), "'process'", KilledProcess.Daemon,
             ("daemon", KilledProcess.Daemon), ("agent", KilledProcess.Agent));
-        if (kill is not null && process == KilledProcess.Agent && downFor is not null)
-            reading.ReportError(
-                kill.Mapping.Place, Codes.Contradiction, "'down-for' belongs to the daemon: no agent is started again");
+        if (mapping is not null && process == KilledProcess.Agent && downFor is not null)
+            parseContext.ReportError(
+                mapping.Mapping.Place, Codes.Contradiction,
+                "'down-for' belongs to the daemon: no agent is started again");
         return new Kill(nodes, downFor, process);
     }
 }

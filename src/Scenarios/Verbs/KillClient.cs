@@ -22,11 +22,11 @@ internal sealed record KillClient : DirectVerb
 
     internal override IReadOnlyList<Act> RequiredOperations => [Act.Reconfigure];
 
-    internal override YamlNode Write(StepWriter steps) => MappingBuilder.Word(ConfigKeyword);
+    internal override YamlNode Write(StepWriter steps) => MappingBuilder.CreateScalar(ConfigKeyword);
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        stage.Report(Definition.Name, node: null, stage.Injector.Editor.KillClient()
+        host.Report(Definition.Name, node: null, host.Injector.Editor.KillClient()
             ? "the client that changes the configuration is killed"
             : "the client that changed the configuration has ended already");
         return NoUndo;

@@ -41,17 +41,17 @@ internal sealed record LeaveCluster(NodeSelector Nodes) : DirectVerb
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [new LeaveCluster(resolver.ResolveRunning(Nodes))];
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
         var leaving = NodeSet.Empty;
-        foreach (var node in stage.GetTargets(Nodes, Definition.Name))
+        foreach (var node in host.GetTargets(Nodes, Definition.Name))
         {
-            if (!stage.CheckReachable(node, $"leave {stage.Cluster.NameOf(node)}")) continue;
+            if (!host.CheckReachable(node, $"leave {host.Cluster.NameOf(node)}")) continue;
             leaving += node;
-            stage.Report(node, new LeaveWanted());
-            stage.Injector.SendCommand(OperatorAction.Leave, node, subject: 0);
+            host.Report(node, new LeaveWanted());
+            host.Injector.SendCommand(OperatorAction.Leave, node, subject: 0);
         }
 
-        return () => stage.StartAfterLeaving(leaving);
+        return () => host.StartAfterLeaving(leaving);
     }
 }

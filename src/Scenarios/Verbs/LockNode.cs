@@ -23,9 +23,9 @@ public sealed record LockNode(NodeSelector Nodes) : DirectVerb
         examples:
           - n1
         """,
-        (reading, value) => reading.ReadNodesOrMapping(value, (nodes, mapping) => new LockNode(nodes)
+        (reader, value) => reader.ReadNodesOrMapping(value, (nodes, mapping) => new LockNode(nodes)
         {
-            StartsAfterwards = reading.Values.Flag(mapping?.Get("then-start"), "'then-start'", otherwise: false),
+            StartsAfterwards = reader.Values.Flag(mapping?.Get("then-start"), "'then-start'", otherwise: false),
         }))
     {
         For = UseOfFor.Allowed,
@@ -57,13 +57,13 @@ public sealed record LockNode(NodeSelector Nodes) : DirectVerb
         [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
     /// <summary>Locks the nodes, and returns the action that undoes that when the step's time ends.</summary>
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        stage.SendCommandToEach(Nodes, OperatorAction.Lock, Definition.Name, "is locked");
+        host.SendCommandToEach(Nodes, OperatorAction.Lock, Definition.Name, "is locked");
         return () =>
         {
-            new UnlockNode(Nodes).Execute(stage);
-            if (StartsAfterwards) stage.StartAfterLeaving(Nodes.Named);
+            new UnlockNode(Nodes).Execute(host);
+            if (StartsAfterwards) host.StartAfterLeaving(Nodes.Named);
         };
     }
 }

@@ -29,15 +29,15 @@ public sealed record LoseRoute(NodeSelector Nodes) : DirectVerb
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [new LoseRoute(resolver.ResolveAny(Nodes))];
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        var restoreRoutes = stage.Injector.Cables.CutRoutes(Nodes.Named);
-        var names = stage.Cluster.NamesOf(Nodes.Named);
-        stage.Report(Kind.Name, node: null, $"no router answers {names}");
+        var restoreRoutes = host.Injector.Cables.CutRoutes(Nodes.Named);
+        var names = host.Cluster.NamesOf(Nodes.Named);
+        host.Report(Kind.Name, node: null, $"no router answers {names}");
         return () =>
         {
             restoreRoutes();
-            stage.Report(node: null, new Healed($"the routers answer {names} again"));
+            host.Report(node: null, new Healed($"the routers answer {names} again"));
         };
     }
 }

@@ -16,7 +16,7 @@ public sealed record Maintenance(NodeSelector Nodes) : DirectVerb
         examples:
           - n1
         """,
-        (reading, value) => reading.ReadNodes(value) is { } nodes ? new Maintenance(nodes) : null)
+        (context, value) => context.ReadNodes(value) is { } nodes ? new Maintenance(nodes) : null)
     {
         For = UseOfFor.Allowed,
         Faults =
@@ -40,9 +40,9 @@ public sealed record Maintenance(NodeSelector Nodes) : DirectVerb
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [new Maintenance(resolver.ResolveRunning(Nodes))];
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        stage.SendCommandToEach(Nodes, OperatorAction.Maintenance, Definition.Name, "is under maintenance");
-        return () => new Unmaintenance(Nodes).Execute(stage);
+        host.SendCommandToEach(Nodes, OperatorAction.Maintenance, Definition.Name, "is under maintenance");
+        return () => new Unmaintenance(Nodes).Execute(host);
     }
 }

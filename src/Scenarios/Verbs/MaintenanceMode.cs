@@ -32,8 +32,8 @@ internal sealed record MaintenanceMode(bool IsOn) : DirectVerb
 
     public override bool IsEndedBy(Verb later) => later is MaintenanceMode { IsOn: false };
 
-    internal override YamlNode Write(StepWriter steps) => MappingBuilder.Word(Value);
+    internal override YamlNode Write(StepWriter steps) => MappingBuilder.CreateScalar(Value);
 
-    internal override Action Execute(IScenarioHost stage) =>
-        new EditCluster($"property set maintenance-mode={Value}").Execute(stage);
+    internal override Action Execute(IScenarioHost host) =>
+        new EditCluster($"property set maintenance-mode={Value}").Execute(host);
 }

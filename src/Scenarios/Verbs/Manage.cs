@@ -17,7 +17,7 @@ internal sealed record Manage(int Group) : DirectVerb
         examples:
           - vip
         """,
-        (reading, value) => reading.ResolveGroup(value) is { } group ? new Manage(group) : null)
+        (parseContext, value) => parseContext.ResolveGroup(value) is { } group ? new Manage(group) : null)
     {
         Role = VerbRole.Cure,
 
@@ -34,12 +34,12 @@ internal sealed record Manage(int Group) : DirectVerb
 
     internal override IReadOnlyList<Act> RequiredOperations => [Act.Command];
 
-    internal override YamlNode Write(StepWriter steps) => MappingBuilder.Word(steps.Cluster.Groups[Group].Id);
+    internal override YamlNode Write(StepWriter steps) => MappingBuilder.CreateScalar(steps.Cluster.Groups[Group].Id);
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        stage.Report(Unmanage.Definition.Name, node: null, $"{stage.Cluster.Groups[Group].Id} is managed again");
-        stage.Injector.SendCommand(OperatorAction.Manage, node: default, Group);
+        host.Report(Unmanage.Definition.Name, node: null, $"{host.Cluster.Groups[Group].Id} is managed again");
+        host.Injector.SendCommand(OperatorAction.Manage, node: default, Group);
         return NoUndo;
     }
 }

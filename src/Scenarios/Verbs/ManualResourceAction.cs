@@ -51,27 +51,27 @@ internal sealed record ManualResourceAction(int Resource, NodeSelector Nodes, Ma
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
         foreach (var node in Nodes.Named)
         {
-            var actionText = $"{Words.Of(Actions, Action)} {stage.Cluster.Resources[Resource].Id}";
-            stage.Report(Definition.Name, node, $"gets '{actionText}' without the cluster");
-            stage.Injector.RunManualAction(node, Resource, Action);
+            var actionText = $"{Words.Of(Actions, Action)} {host.Cluster.Resources[Resource].Id}";
+            host.Report(Definition.Name, node, $"gets '{actionText}' without the cluster");
+            host.Injector.RunManualAction(node, Resource, Action);
         }
 
         return NoUndo;
     }
 
-    private static ManualResourceAction? Read(VerbParseContext reading, YamlNode value)
+    private static ManualResourceAction? Read(VerbParseContext context, YamlNode value)
     {
-        if (reading.ReadMapping(value) is not { } mapping) return null;
-        var resource = reading.ResolveResource(mapping.Require("id"));
-        var nodes = reading.ReadNodes(mapping.Require("node"), "'node'");
-        var action = reading.Values.Word(mapping.Require("action"), "'action'", ManualAction.Start, Actions);
+        if (context.ReadMapping(value) is not { } mapping) return null;
+        var resource = context.ResolveResource(mapping.Require("id"));
+        var nodes = context.ReadNodes(mapping.Require("node"), "'node'");
+        var action = context.Values.Word(mapping.Require("action"), "'action'", ManualAction.Start, Actions);
         mapping.Finish();
         if (resource is not { } index || nodes is null) return null;
-        var error = (reading.Cluster.Resources[index], action) switch
+        var error = (context.Cluster.Resources[index], action) switch
         {
             ({ IsDatabase: true }, _) => "is Ocf's own database; use 'fail-database'",
             ({ IsPromotable: false }, ManualAction.Promote or ManualAction.Demote) => "has no promoted role",
@@ -79,7 +79,7 @@ internal sealed record ManualResourceAction(int Resource, NodeSelector Nodes, Ma
             _ => null,
         };
         if (error is not null)
-            reading.ReportError(value.Place, Codes.Contradiction, $"'{reading.Cluster.Resources[index].Id}' {error}");
+            context.ReportError(value.Place, Codes.Contradiction, $"'{context.Cluster.Resources[index].Id}' {error}");
         return new ManualResourceAction(index, nodes, action);
     }
 }

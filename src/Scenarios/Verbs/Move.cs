@@ -61,13 +61,13 @@ public sealed record Move(int Group, NodeSelector To, TimeSpan Lifetime = defaul
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [this with { To = resolver.ResolveRunning(To) }];
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        if (stage.GetTargets(To, $"move {stage.Cluster.Groups[Group].Id}").IsEmpty) return NoUndo;
+        if (host.GetTargets(To, $"move {host.Cluster.Groups[Group].Id}").IsEmpty) return NoUndo;
         var to = To.Named.Lowest;
-        stage.Report("move", to, $"is preferred for {stage.Cluster.Groups[Group].Id}");
-        stage.Injector.SendCommand(OperatorAction.Move, to, Group, Lifetime);
-        return () => new Unmove(Group).Execute(stage);
+        host.Report("move", to, $"is preferred for {host.Cluster.Groups[Group].Id}");
+        host.Injector.SendCommand(OperatorAction.Move, to, Group, Lifetime);
+        return () => new Unmove(Group).Execute(host);
     }
 
     private static Move? Read(VerbParseContext reading, YamlNode value)

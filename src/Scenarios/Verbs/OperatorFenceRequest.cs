@@ -51,10 +51,10 @@ internal sealed class OperatorFenceRequest(IScenarioHost stage, NodeId target, b
             CommandTimelineEntries.InDoubt(Command, (answer as NodeFenced)?.Why ?? "the node ended before it answered"),
     });
 
-    private void Finish(Told response)
+    private void Finish(Told timelineEntry)
     {
         _isFinished = true;
-        stage.Report(node: null, response);
+        stage.Report(node: null, timelineEntry);
         stage.NotifyChanged();
     }
 }

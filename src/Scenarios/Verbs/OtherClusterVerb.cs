@@ -24,9 +24,9 @@ internal sealed record OtherClusterVerb(Verb Inner, ClusterConfiguration TargetC
         run.Host.RunOnOtherCluster(stage => run.ExecuteOn(stage, Inner, onDone));
 
     /// <summary>Parses the value of an <c>other-site</c> step. Returns null after reporting an error.</summary>
-    internal static Verb? Read(VerbParseContext reading, YamlMapping value)
+    internal static Verb? Read(VerbParseContext parseContext, YamlMapping value)
     {
-        if (reading.Context.OtherCluster is not { } otherContext)
+        if (parseContext.Context.OtherCluster is not { } otherContext)
             return ReportErrorAndReturnNull(
                 Codes.MissingKey, "a verb in 'other-site' needs 'other-cluster'; add or correct that key");
         if (value.Entries is not [var (key, arguments)])
@@ -37,15 +37,15 @@ internal sealed record OtherClusterVerb(Verb Inner, ClusterConfiguration TargetC
                 Codes.NotOneVerb,
                 $"'other-site' takes one verb, and '{key.Value}' is none."
                 + Suggestion.Hint(key.Value, otherContext.Verbs.Kinds.Select(each => each.Name), "verbs"));
-        var innerReading = new VerbParseContext(otherContext, kind.Name, inRolling: false, reading.Duration);
-        if (kind.Read(innerReading, arguments) is not { } verb) return null;
+        var innerParseContext = new VerbParseContext(otherContext, kind.Name, inRolling: false, parseContext.Duration);
+        if (kind.Read(innerParseContext, arguments) is not { } verb) return null;
 
         // The key 'for' gives the time after which a step is undone. It may be written beside 'other-site' or inside
         // the inner verb. Either way, the inner verb's kind decides whether the key is forbidden or required.
-        reading.Duration = innerReading.Duration;
-        if (innerReading.Duration is not null && kind.For is UseOfFor.Refused or UseOfFor.DownFor)
+        parseContext.Duration = innerParseContext.Duration;
+        if (innerParseContext.Duration is not null && kind.For is UseOfFor.Refused or UseOfFor.DownFor)
             return ReportErrorAndReturnNull(Codes.Contradiction, $"'{kind}' takes no 'for'");
-        if (innerReading.Duration is null && kind.For == UseOfFor.Needed)
+        if (innerParseContext.Duration is null && kind.For == UseOfFor.Needed)
             return ReportErrorAndReturnNull(Codes.MissingKey, $"'{kind}' lacks 'for': {kind.ForSays}");
         if (verb.GetParts(otherContext.Cluster).FirstOrDefault(AffectsWholeRun) is { } part)
             return ReportErrorAndReturnNull(
@@ -54,7 +54,7 @@ internal sealed record OtherClusterVerb(Verb Inner, ClusterConfiguration TargetC
 
         Verb? ReportErrorAndReturnNull(string code, string message)
         {
-            reading.ReportError(value.Place, code, message);
+            parseContext.ReportError(value.Place, code, message);
             return null;
         }
     }

@@ -38,25 +38,26 @@ internal sealed record OtherSite(OtherSiteAction SiteAction) : DirectVerb
 
     internal override IReadOnlyList<Act> RequiredOperations => [Act.OtherSites];
 
-    internal override YamlNode Write(StepWriter steps) => MappingBuilder.Word(Words.Of(ActionNames, SiteAction));
+    internal override YamlNode Write(StepWriter steps) =>
+        MappingBuilder.CreateScalar(Words.Of(ActionNames, SiteAction));
 
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => [this];
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        stage.Report(Kind.Name, node: null, SiteAction switch
+        host.Report(Kind.Name, node: null, SiteAction switch
         {
-            _ when stage.Cluster.ArbitratedTickets.Count == 0 => "there is no other site",
+            _ when host.Cluster.ArbitratedTickets.Count == 0 => "there is no other site",
             OtherSiteAction.Cut => "the other sites reach no arbiter",
             OtherSiteAction.Crash => "the other sites lose power",
             _ => "an operator moves the tickets to another site",
         });
-        var endFault = stage.Injector.ActAtOtherSites(SiteAction);
+        var endFault = host.Injector.ActAtOtherSites(SiteAction);
         return () =>
         {
             endFault();
             if (SiteAction != OtherSiteAction.AcquireTicket)
-                stage.Report(node: null, new Healed("this fault of the other sites ends"));
+                host.Report(node: null, new Healed("this fault of the other sites ends"));
         };
     }
 }

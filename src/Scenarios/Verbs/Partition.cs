@@ -77,8 +77,8 @@ public sealed record Partition(PartitionShape Shape, IReadOnlyList<NodeSet> Grou
 
     internal override YamlNode Write(StepWriter steps) => Shape == PartitionShape.Groups
         ? new YamlSequence(
-            Place: default, [.. Groups.Select(group => MappingBuilder.Words(steps.Nodes.GetNames(group)))])
-        : MappingBuilder.Word(Words.Of(ShapeNames, Shape));
+            Place: default, [.. Groups.Select(group => MappingBuilder.CreateSequence(steps.Nodes.GetNames(group)))])
+        : MappingBuilder.CreateScalar(Words.Of(ShapeNames, Shape));
 
     /// <summary>Turns a random shape into explicit groups of nodes.</summary>
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => Shape == PartitionShape.Groups
@@ -86,19 +86,19 @@ public sealed record Partition(PartitionShape Shape, IReadOnlyList<NodeSet> Grou
         : [new Partition(PartitionShape.Groups, new PartitionGenerator(resolver).Generate(Shape))];
 
     /// <summary>Cuts the links between the groups, and returns the action that restores them.</summary>
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
         // By node index: the nodes with which that node shares a group.
-        var reachable = new NodeSet[stage.Cluster.Nodes.Count];
+        var reachable = new NodeSet[host.Cluster.Nodes.Count];
         foreach (var group in Groups)
             foreach (var node in group)
                 reachable[node.Index] |= group;
-        var fault = stage.Injector.Cables.Partition(reachable);
-        stage.Report("partition", node: null, $"the network falls apart: {Describe(stage, reachable)}");
+        var fault = host.Injector.Cables.Partition(reachable);
+        host.Report("partition", node: null, $"the network falls apart: {Describe(host, reachable)}");
         return () =>
         {
-            stage.Injector.Cables.Remove(fault);
-            stage.Report(node: null, new Healed("the partition heals"));
+            host.Injector.Cables.Remove(fault);
+            host.Report(node: null, new Healed("the partition heals"));
         };
     }
 

@@ -42,12 +42,12 @@ public sealed record Pause(NodeSelector Nodes) : DirectVerb
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [new Pause(resolver.ResolveRunning(Nodes))];
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        foreach (var node in Nodes.Named) stage.Injector.Pause(node);
+        foreach (var node in Nodes.Named) host.Injector.Pause(node);
         return () =>
         {
-            foreach (var node in Nodes.Named) stage.Injector.Resume(node);
+            foreach (var node in Nodes.Named) host.Injector.Resume(node);
         };
     }
 }

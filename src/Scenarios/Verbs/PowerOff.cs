@@ -43,12 +43,12 @@ public sealed record PowerOff(NodeSelector Nodes) : DirectVerb
         [new PowerOff(resolver.ResolvePowered(Nodes))];
 
     /// <summary>Cuts the power, and returns the action that restores it when the step's 'for' time ends.</summary>
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        foreach (var node in Nodes.Named) stage.Injector.CutPower(node, "has its power cord pulled");
+        foreach (var node in Nodes.Named) host.Injector.CutPower(node, "has its power cord pulled");
         return () =>
         {
-            foreach (var node in Nodes.Named) stage.Injector.PowerOn(node);
+            foreach (var node in Nodes.Named) host.Injector.PowerOn(node);
         };
     }
 }

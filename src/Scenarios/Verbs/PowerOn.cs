@@ -32,9 +32,9 @@ public sealed record PowerOn(NodeSelector Nodes) : DirectVerb
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [new PowerOn(resolver.ResolveUnpowered(Nodes))];
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        foreach (var node in Nodes.Named) stage.Injector.PowerOn(node);
+        foreach (var node in Nodes.Named) host.Injector.PowerOn(node);
         return NoUndo;
     }
 }

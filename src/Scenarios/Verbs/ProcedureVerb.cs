@@ -37,15 +37,15 @@ internal sealed record ProcedureVerb(ProcedureKind Procedure, NodeSelector Nodes
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [this with { Nodes = resolver.ResolveAny(Nodes) }];
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        var nodes = stage.GetTargets(Nodes, Kind.Name);
-        foreach (var node in nodes) stage.Injector.RunProcedure(Procedure, node);
+        var nodes = host.GetTargets(Nodes, Kind.Name);
+        foreach (var node in nodes) host.Injector.RunProcedure(Procedure, node);
         // The returned action undoes the step when its 'for' time ends. Only a removal has an undo: adding the nodes.
         if (Procedure != ProcedureKind.RemoveNode) return NoUndo;
         return () =>
         {
-            foreach (var node in nodes) stage.Injector.RunProcedure(ProcedureKind.AddNode, node);
+            foreach (var node in nodes) host.Injector.RunProcedure(ProcedureKind.AddNode, node);
         };
     }
 

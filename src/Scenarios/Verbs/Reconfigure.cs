@@ -154,10 +154,11 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         mapping.AddFlag("reversed", Change.IsReversed).AddTime("monitor", Change.Monitor)
             .AddTime("token", Change.Token);
         mapping.AddFlag("long", Change.HasLongComment).Add("groups", GroupChangeYaml.Write(Change.Groups));
-        if (Change.Votes.Count > 0) mapping.Add("votes", MappingBuilder.Words(Change.Votes.Select(each => $"{each}")));
-        if (Change.Zones is { } zones) mapping.Add("zones", MappingBuilder.Words(zones));
+        if (Change.Votes.Count > 0)
+            mapping.Add("votes", MappingBuilder.CreateSequence(Change.Votes.Select(each => $"{each}")));
+        if (Change.Zones is { } zones) mapping.Add("zones", MappingBuilder.CreateSequence(zones));
         var absent = cluster.Names.Where(name => cluster.FindNode(name) is { } each && Change.Absent.Contains(each));
-        if (!Change.Absent.IsEmpty) mapping.Add("without", MappingBuilder.Words(absent));
+        if (!Change.Absent.IsEmpty) mapping.Add("without", MappingBuilder.CreateSequence(absent));
         if (Change.Devices.Count > 0)
             mapping.Add(
                 "fencing", new YamlSequence(Place: default, [.. Change.Devices.Select(each => Write(each, cluster))]));
@@ -170,29 +171,30 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         return mapping.Mapping;
     }
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
         // A change of 'groups' is supported only by 'ocf real compare'.
-        var isSimulator = stage.Facts is IExactTruth;
+        var isSimulator = host.Facts is IExactTruth;
         if (Change.Groups.Count > 0 && isSimulator)
         {
-            stage.Fail(GroupChange.UnsupportedMessage);
+            host.Fail(GroupChange.UnsupportedMessage);
             return NoUndo;
         }
 
-        stage.Report(Kind.Name, node: null, "an operator applies another cluster file");
-        if (stage.ReportIfRefused("config apply", stage.Injector.Editor.Apply(Change))) return NoUndo;
+        host.Report(Kind.Name, node: null, "an operator applies another cluster file");
+        if (host.ReportIfRefused("config apply", host.Injector.Editor.Apply(Change))) return NoUndo;
         return () =>
         {
-            stage.Report(Kind.Name, node: null, "an operator applies the first cluster file again");
+            host.Report(Kind.Name, node: null, "an operator applies the first cluster file again");
             // An empty change is the scenario's original file.
-            stage.Injector.Editor.Apply(new ClusterChange());
+            host.Injector.Editor.Apply(new ClusterChange());
         };
     }
 
     private static YamlMapping Write(DeviceChange device, ClusterConfiguration cluster) => new MappingBuilder()
         .Add("id", device.Id)
-        .Add("targets", device.Targets is { } targets ? MappingBuilder.Words(targets.Select(cluster.NameOf)) : null)
+        .Add("targets",
+            device.Targets is { } targets ? MappingBuilder.CreateSequence(targets.Select(cluster.NameOf)) : null)
         .AddTime("timeout", device.Timeout).Mapping;
 
     /// <summary>
@@ -220,140 +222,140 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         };
     }
 
-    private static Reconfigure? Read(VerbParseContext reading, YamlNode value)
+    private static Reconfigure? Read(VerbParseContext context, YamlNode value)
     {
-        if (reading.ReadMapping(value) is not { } mapping) return null;
-        var values = reading.Values;
+        if (context.ReadMapping(value) is not { } mapping) return null;
+        var values = context.Values;
         var removeKey = mapping.Get("remove");
         var votesKey = mapping.Get("votes");
         var change = new ClusterChange
         {
-            Removed = removeKey is null ? null : reading.ResolveGroup(removeKey),
-            Preferred = ReadPreferred(reading, mapping.Get("prefer")),
-            Groups = GroupChangeYaml.Read(reading, mapping.Get("groups")),
-            Alias = ReadAlias(reading, mapping),
+            Removed = removeKey is null ? null : context.ResolveGroup(removeKey),
+            Preferred = ReadPreferred(context, mapping.Get("prefer")),
+            Groups = GroupChangeYaml.Read(context, mapping.Get("groups")),
+            Alias = ReadAlias(context, mapping),
             IsReversed = values.Flag(mapping.Get("reversed"), "'reversed'", otherwise: false),
             HasLongComment = values.Flag(mapping.Get("long"), "'long'", otherwise: false),
             Monitor = values.Time(mapping.Get("monitor"), "'monitor'", TimeSpan.Zero),
             Token = values.Time(mapping.Get("token"), "'token'", TimeSpan.Zero),
             Votes = [.. values.List(votesKey, "'votes'")
                 .Select(each => values.Number(each, "a vote", otherwise: 1, min: 0, MaxVotes))],
-            Zones = ReadZones(reading, mapping.Get("zones")),
-            Absent = ReadAbsent(reading, mapping.Get("without")),
+            Zones = ReadZones(context, mapping.Get("zones")),
+            Absent = ReadAbsent(context, mapping.Get("without")),
             WaitsForAll = mapping.Get("wait-for-all") is { } waitForAll
                 ? values.Flag(waitForAll, "'wait-for-all'", otherwise: false)
                 : null,
         };
         var devices =
-            values.List(mapping.Get("fencing"), "'fencing'").Select(each => ReadDevice(reading, each, change));
+            values.List(mapping.Get("fencing"), "'fencing'").Select(each => ReadDevice(context, each, change));
         change = change with { Devices = [.. devices.OfType<DeviceChange>()] };
         if (mapping.Get("two-node") is { } flag)
-            change = change with { IsTwoNode = ReadTwoNode(reading, flag, change) };
-        if (mapping.Get("quorum") is { } rules) change = change with { Quorum = ReadQuorum(reading, rules, change) };
+            change = change with { IsTwoNode = ReadTwoNode(context, flag, change) };
+        if (mapping.Get("quorum") is { } rules) change = change with { Quorum = ReadQuorum(context, rules, change) };
         if (mapping.Get("tickets") is { } tickets)
         {
-            var ticketsReader = new TicketsText(values, reading.Cluster, isRealCluster: false);
+            var ticketsReader = new TicketsText(values, context.Cluster, isRealCluster: false);
             change = change with { Tickets = ticketsReader.Read(tickets) };
         }
 
         mapping.Finish();
-        Validate(reading, value, change, removeKey, votesKey);
+        Validate(context, value, change, removeKey, votesKey);
         return new Reconfigure(change);
     }
 
     /// <summary>Reports the contradictions between the keys of a change, and between them and the cluster.</summary>
     private static void Validate(
-        VerbParseContext reading, YamlNode value, ClusterChange change, YamlNode? removeKey, YamlNode? votesKey)
+        VerbParseContext context, YamlNode value, ClusterChange change, YamlNode? removeKey, YamlNode? votesKey)
     {
         if (change is { Groups.Count: > 0, Alias: not null })
-            reading.ReportError(value.Place, Codes.Contradiction, "'groups' cannot stand beside a change of ids");
-        if (removeKey is not null && change.Removed is { } group && !ClusterChange.CanRemove(reading.Cluster, group))
-            reading.ReportError(
+            context.ReportError(value.Place, Codes.Contradiction, "'groups' cannot stand beside a change of ids");
+        if (removeKey is not null && change.Removed is { } group && !ClusterChange.CanRemove(context.Cluster, group))
+            context.ReportError(
                 removeKey.Place, Codes.Contradiction,
                 "'remove' takes no instance of a globally unique clone, and needs a cluster without constraints");
         if (votesKey is null) return;
-        var memberCount = reading.Cluster.MemberNodes.Count;
-        if (change.Votes.Count != memberCount || reading.Cluster.Quorum.TwoNode)
-            reading.ReportError(
+        var memberCount = context.Cluster.MemberNodes.Count;
+        if (change.Votes.Count != memberCount || context.Cluster.Quorum.TwoNode)
+            context.ReportError(
                 votesKey.Place, Codes.Contradiction,
                 $"'votes' needs a number for each of the {memberCount} members, and a cluster without 'two-node'");
         else if (change.Votes.Sum() == 0)
-            reading.ReportError(votesKey.Place, Codes.Contradiction, "no node has a vote, so there is never quorum");
+            context.ReportError(votesKey.Place, Codes.Contradiction, "no node has a vote, so there is never quorum");
     }
 
     /// <summary>Reads <c>rename</c>, <c>regroup</c> or <c>replace</c>, of which at most one may be given.</summary>
-    private static (AliasKind, int)? ReadAlias(VerbParseContext reading, MappingReader mapping)
+    private static (AliasKind, int)? ReadAlias(VerbParseContext context, MappingReader mapping)
     {
         (AliasKind, int)? alias = null;
         foreach (var (word, kind) in AliasKindNames)
         {
-            if (mapping.Get(word) is not { } id || reading.ResolveGroup(id) is not { } group) continue;
+            if (mapping.Get(word) is not { } id || context.ResolveGroup(id) is not { } group) continue;
             var problem = alias is null
-                ? ResourceAliases.FindRejectionReason(kind, reading.Cluster.Groups[group], reading.Cluster)
+                ? ResourceAliases.FindRejectionReason(kind, context.Cluster.Groups[group], context.Cluster)
                 : "cannot stand beside 'rename' or 'regroup'";
-            if (problem is not null) reading.ReportError(id.Place, Codes.Contradiction, $"'{word}' {problem}");
+            if (problem is not null) context.ReportError(id.Place, Codes.Contradiction, $"'{word}' {problem}");
             alias = (kind, group);
         }
 
         return alias;
     }
 
-    private static DeviceChange? ReadDevice(VerbParseContext reading, YamlNode value, ClusterChange change)
+    private static DeviceChange? ReadDevice(VerbParseContext context, YamlNode value, ClusterChange change)
     {
-        if (reading.Values.Mapping(value, "a fencing device") is not { } mapping) return null;
-        var index = FailDevice.FindDevice(reading, mapping.Require("id"));
+        if (context.Values.Mapping(value, "a fencing device") is not { } mapping) return null;
+        var index = FailDevice.FindDevice(context, mapping.Require("id"));
         var targetsNode = mapping.Get("targets");
-        var timeout = reading.Values.Time(mapping.Get("timeout"), "'timeout'", TimeSpan.Zero);
+        var timeout = context.Values.Time(mapping.Get("timeout"), "'timeout'", TimeSpan.Zero);
         var targets = NodeSet.Empty;
-        foreach (var each in reading.Values.List(targetsNode, "'targets'"))
-            if (ReadNode(reading, each, "a target") is { } node)
+        foreach (var each in context.Values.List(targetsNode, "'targets'"))
+            if (ReadNode(context, each, "a target") is { } node)
                 targets += node;
         mapping.Finish();
         if (index < 0) return null;
-        var device = reading.Cluster.Fencing[index];
+        var device = context.Cluster.Fencing[index];
 
         // A zero token or timeout means that the change leaves it as it is.
-        var token = change.Token == default ? reading.Cluster.Timing.Token : change.Token;
+        var token = change.Token == default ? context.Cluster.Timing.Token : change.Token;
         if (!device.Targets.Contains(targets))
-            reading.ReportError(
+            context.ReportError(
                 value.Place, Codes.Contradiction, $"'{device.Id}' of the cluster lacks one of these targets");
         if (device.IsWatchdog && timeout != default && timeout < token * WatchdogTimes.LeastTokens)
-            reading.ReportError(
+            context.ReportError(
                 value.Place, Codes.OutOfBounds,
                 $"the 'timeout' of a watchdog must be at least {WatchdogTimes.LeastTokens} times 'token'");
         return new DeviceChange(device.Id, targetsNode is null ? null : targets, timeout);
     }
 
-    private static QuorumOptions ReadQuorum(VerbParseContext reading, YamlNode value, ClusterChange change)
+    private static QuorumOptions ReadQuorum(VerbParseContext context, YamlNode value, ClusterChange change)
     {
         // The rules are validated against the members and votes that the cluster has after the change.
         NodeEntry[] members =
         [
-            .. from each in reading.Cluster.MemberNodes.Select(id => id).Index()
+            .. from each in context.Cluster.MemberNodes.Select(id => id).Index()
                where !change.Absent.Contains(each.Item)
-               let node = reading.Cluster.Nodes[each.Item.Index]
+               let node = context.Cluster.Nodes[each.Item.Index]
                let votes = each.Index < change.Votes.Count ? change.Votes[each.Index] : node.Votes
                select new NodeEntry(node.Name, value.Place, votes, node.Port, ClockModel.Right) { Id = each.Item },
         ];
-        var rules = new QuorumReader(reading.Values, members, isRealCluster: false).Read(value);
-        if (rules.TwoNode && HasWatchdogWithoutPoisonPill(reading.Cluster))
-            reading.ReportError(
+        var rules = new QuorumReader(context.Values, members, isRealCluster: false).Read(value);
+        if (rules.TwoNode && HasWatchdogWithoutPoisonPill(context.Cluster))
+            context.ReportError(
                 value.Place, Codes.Contradiction, "'two-node' allows no watchdog without a poison pill");
-        var hasZones = change.Zones is { } zones ? zones.Count > 0 : VoteMajority.HasZones(reading.Cluster);
+        var hasZones = change.Zones is { } zones ? zones.Count > 0 : VoteMajority.HasZones(context.Cluster);
         if (hasZones && ZoneCheck.FindNodeCountingOption(rules) is { } option)
-            reading.ReportError(value.Place, Codes.Contradiction, $"{option} needs a cluster without zones");
+            context.ReportError(value.Place, Codes.Contradiction, $"{option} needs a cluster without zones");
         return rules;
     }
 
-    private static bool ReadTwoNode(VerbParseContext reading, YamlNode value, ClusterChange change)
+    private static bool ReadTwoNode(VerbParseContext context, YamlNode value, ClusterChange change)
     {
-        var cluster = reading.Cluster;
-        var isTwoNode = reading.Values.Flag(value, "'two-node'", otherwise: false);
+        var cluster = context.Cluster;
+        var isTwoNode = context.Values.Flag(value, "'two-node'", otherwise: false);
         var votes = (cluster.MemberNodes - change.Absent).Select(node => cluster.Nodes[node.Index].Votes);
         var isContradictory = isTwoNode
             && (!votes.SequenceEqual([1, 1]) || change.Votes.Count > 0 || HasWatchdogWithoutPoisonPill(cluster));
         if (isContradictory)
-            reading.ReportError(
+            context.ReportError(
                 value.Place, Codes.Contradiction,
                 "'two-node' needs two members with one vote each, and no watchdog without a poison pill");
         return isTwoNode;
@@ -363,48 +365,48 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
     private static bool HasWatchdogWithoutPoisonPill(ClusterConfiguration cluster) =>
         cluster.Fencing.Any(device => device.IsWatchdog && !device.IsPoisonPill);
 
-    private static string[]? ReadZones(VerbParseContext reading, YamlNode? value)
+    private static string[]? ReadZones(VerbParseContext context, YamlNode? value)
     {
         if (value is null) return null;
-        var values = reading.Values;
-        var memberCount = reading.Cluster.MemberNodes.Count;
+        var values = context.Values;
+        var memberCount = context.Cluster.MemberNodes.Count;
         string[] zones = [.. values.List(value, "'zones'").Select(each => ZoneCheck.Read(values, each))];
-        if (zones.Length > 0 && (zones.Length != memberCount || reading.Cluster.Quorum.TwoNode))
-            reading.ReportError(
+        if (zones.Length > 0 && (zones.Length != memberCount || context.Cluster.Quorum.TwoNode))
+            context.ReportError(
                 value.Place, Codes.Contradiction,
                 $"'zones' needs a zone for each of the {memberCount} members, and a cluster without 'two-node'");
         return zones;
     }
 
-    private static (int, NodeId)? ReadPreferred(VerbParseContext reading, YamlNode? value)
+    private static (int, NodeId)? ReadPreferred(VerbParseContext context, YamlNode? value)
     {
-        if (reading.Values.Mapping(value, "'prefer'") is not { } prefer) return null;
-        var group = reading.ResolveGroup(prefer.Require("resource"));
-        var node = ReadNode(reading, prefer.Require("node"), "'node'");
+        if (context.Values.Mapping(value, "'prefer'") is not { } prefer) return null;
+        var group = context.ResolveGroup(prefer.Require("resource"));
+        var node = ReadNode(context, prefer.Require("node"), "'node'");
         prefer.Finish();
         return group is { } groupIndex && node is { } preferred ? (groupIndex, preferred) : null;
     }
 
-    private static NodeSet ReadAbsent(VerbParseContext reading, YamlNode? value)
+    private static NodeSet ReadAbsent(VerbParseContext context, YamlNode? value)
     {
-        var cluster = reading.Cluster;
+        var cluster = context.Cluster;
         var nodes = NodeSet.Empty;
-        foreach (var each in reading.Values.List(value, "'without'"))
-            if (ReadNode(reading, each, "a node") is { } node)
+        foreach (var each in context.Values.List(value, "'without'"))
+            if (ReadNode(context, each, "a node") is { } node)
                 nodes += node;
         if (value is not null && (nodes.Contains(cluster.MemberNodes) || cluster.Locations.Count > 0))
-            reading.ReportError(
+            context.ReportError(
                 value.Place, Codes.Contradiction,
                 "'without' must leave a member, and needs a cluster without locations");
         return nodes;
     }
 
-    private static NodeId? ReadNode(VerbParseContext reading, YamlNode? value, string keyName)
+    private static NodeId? ReadNode(VerbParseContext context, YamlNode? value, string keyName)
     {
-        if (reading.Values.Scalar(value, keyName) is not { } name) return null;
-        if (reading.Cluster.FindNode(name.Value) is { } node) return node;
-        var hint = Suggestion.Hint(name.Value, reading.Cluster.Names, "nodes");
-        reading.ReportError(name.Place, Codes.UnknownWord, $"unknown node '{name.Value}'.{hint}");
+        if (context.Values.Scalar(value, keyName) is not { } name) return null;
+        if (context.Cluster.FindNode(name.Value) is { } node) return node;
+        var hint = Suggestion.Hint(name.Value, context.Cluster.Names, "nodes");
+        context.ReportError(name.Place, Codes.UnknownWord, $"unknown node '{name.Value}'.{hint}");
         return null;
     }
 }

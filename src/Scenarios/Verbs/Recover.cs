@@ -34,19 +34,19 @@ internal sealed record Recover(NodeSelector Nodes) : DirectVerb
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [new Recover(resolver.ResolveRunning(Nodes))];
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
         var nodesToReplace = NodeSet.Empty;
-        foreach (var node in stage.GetTargets(Nodes, Command))
+        foreach (var node in host.GetTargets(Nodes, Command))
         {
-            var absentMembers = stage.Cluster.MemberNodes - (stage.Facts.ViewOf(node)?.Nodes ?? NodeSet.Empty);
-            var abortReason = absentMembers.Where(stage.Facts.HasPower).IsEmpty ? null : "an absent member has power";
-            if (!stage.CheckReachable(node, Command) || stage.ReportIfRefused(Command, abortReason)) continue;
-            stage.Injector.Recovery.Recover(node, absentMembers, refusal =>
+            var absentMembers = host.Cluster.MemberNodes - (host.Facts.ViewOf(node)?.Nodes ?? NodeSet.Empty);
+            var abortReason = absentMembers.Where(host.Facts.HasPower).IsEmpty ? null : "an absent member has power";
+            if (!host.CheckReachable(node, Command) || host.ReportIfRefused(Command, abortReason)) continue;
+            host.Injector.Recovery.Recover(node, absentMembers, refusal =>
             {
-                if (stage.ReportIfRefused(Command, refusal)) return;
+                if (host.ReportIfRefused(Command, refusal)) return;
                 nodesToReplace |= absentMembers;
-                stage.Report("command", node, $"is recovered without {stage.Cluster.NamesOf(absentMembers)}");
+                host.Report("command", node, $"is recovered without {host.Cluster.NamesOf(absentMembers)}");
             });
         }
 
@@ -54,7 +54,7 @@ internal sealed record Recover(NodeSelector Nodes) : DirectVerb
         return () =>
         {
             foreach (var node in nodesToReplace)
-                stage.Injector.ReplaceDisk(node, () => Restart.PowerOnOrStart(stage, node));
+                host.Injector.ReplaceDisk(node, () => Restart.PowerOnOrStart(host, node));
         };
     }
 }

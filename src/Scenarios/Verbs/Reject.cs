@@ -35,17 +35,17 @@ internal sealed record Reject(NodeSelector Nodes) : DirectVerb
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [new Reject(resolver.ResolveAny(Nodes))];
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
         var fault = new LinkFault { IsCut = true, RejectingNodes = Nodes.Named };
-        var cables = stage.Injector.Cables;
-        cables.Add(fault, Nodes.Named, stage.Cluster.AllNodes, bothWays: true);
-        var firewall = $"the firewall of {stage.Cluster.NamesOf(Nodes.Named)}";
-        stage.Report("reject", node: null, $"{firewall} rejects packets");
+        var cables = host.Injector.Cables;
+        cables.Add(fault, Nodes.Named, host.Cluster.AllNodes, bothWays: true);
+        var firewall = $"the firewall of {host.Cluster.NamesOf(Nodes.Named)}";
+        host.Report("reject", node: null, $"{firewall} rejects packets");
         return () =>
         {
             cables.Remove(fault);
-            stage.Report(node: null, new Healed($"{firewall} accepts packets again"));
+            host.Report(node: null, new Healed($"{firewall} accepts packets again"));
         };
     }
 }

@@ -92,30 +92,30 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
     /// <summary>
     /// Brings a node back, for example after fencing: powers it on, or starts its daemon if it has power.
     /// </summary>
-    internal static void PowerOnOrStart(IScenarioHost stage, NodeId node)
+    internal static void PowerOnOrStart(IScenarioHost host, NodeId node)
     {
-        if (stage.Facts.HasPower(node)) stage.Injector.Start(node);
-        else stage.Injector.PowerOn(node);
+        if (host.Facts.HasPower(node)) host.Injector.Start(node);
+        else host.Injector.PowerOn(node);
     }
 
-    private void RestartNode(IScenarioHost stage, NodeId node, TimeSpan downFor, Action done)
+    private void RestartNode(IScenarioHost host, NodeId node, TimeSpan downFor, Action done)
     {
-        if (!stage.Facts.IsUp(node))
+        if (!host.Facts.IsUp(node))
         {
-            StartAgain(stage, node, TimeSpan.Zero, done);
+            StartAgain(host, node, TimeSpan.Zero, done);
             return;
         }
 
-        var incarnation = stage.Injector.GetIncarnation(node);
-        stage.Report(node, new LeaveWanted());
-        stage.Injector.SendCommand(OperatorAction.Leave, node, subject: 0);
+        var incarnation = host.Injector.GetIncarnation(node);
+        host.Report(node, new LeaveWanted());
+        host.Injector.SendCommand(OperatorAction.Leave, node, subject: 0);
         // The incarnation number changes as soon as the daemon ends.
-        stage.RunWhen(
-            () => stage.Injector.GetIncarnation(node) != incarnation, () => StartAgain(stage, node, downFor, done));
-        stage.Schedule(StopTimeout, () =>
+        host.RunWhen(
+            () => host.Injector.GetIncarnation(node) != incarnation, () => StartAgain(host, node, downFor, done));
+        host.Schedule(StopTimeout, () =>
         {
-            if (stage.Injector.GetIncarnation(node) == incarnation)
-                stage.Injector.Kill(node, "did not end in time and is killed");
+            if (host.Injector.GetIncarnation(node) == incarnation)
+                host.Injector.Kill(node, "did not end in time and is killed");
         });
     }
 
@@ -123,22 +123,22 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
     /// Starts the node after <paramref name="downFor"/>. Calls <paramref name="done"/> once, when the node has rejoined
     /// or <see cref="JoinTimeout"/> has passed.
     /// </summary>
-    private void StartAgain(IScenarioHost stage, NodeId node, TimeSpan downFor, Action done)
+    private void StartAgain(IScenarioHost host, NodeId node, TimeSpan downFor, Action done)
     {
         var isFinished = false;
         var powerOnDelay = OffAfterFencing;
-        stage.Schedule(downFor, Start);
-        if (JoinTimeout > TimeSpan.Zero) stage.Schedule(downFor + JoinTimeout, Finish);
+        host.Schedule(downFor, Start);
+        if (JoinTimeout > TimeSpan.Zero) host.Schedule(downFor + JoinTimeout, Finish);
 
         void Start()
         {
             if (isFinished) return;
-            PowerOnOrStart(stage, node);
+            PowerOnOrStart(host, node);
             // The node may be fenced while it boots, because the cluster must fence any node that it does not know to
             // be off. See the scenario a-restart-powers-on-a-node-that-is-fenced-while-it-boots.
-            stage.RunWhen(() => isFinished || HasRejoined(stage, node) || IsFencedOff(stage, node), () =>
+            host.RunWhen(() => isFinished || HasRejoined(host, node) || IsFencedOff(host, node), () =>
             {
-                if (IsFencedOff(stage, node)) PowerOnAfterFencing();
+                if (IsFencedOff(host, node)) PowerOnAfterFencing();
                 else Finish();
             });
         }
@@ -148,9 +148,9 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
         // would be fenced endlessly. See the scenario a-node-that-is-switched-on-too-early-is-fenced-once-more.
         void PowerOnAfterFencing()
         {
-            stage.Schedule(powerOnDelay, Start);
+            host.Schedule(powerOnDelay, Start);
             powerOnDelay =
-                OffAfterFencing + stage.Cluster.LevelsOf(node).Select(each => each.Timeout).DefaultIfEmpty().Max();
+                OffAfterFencing + host.Cluster.LevelsOf(node).Select(each => each.Timeout).DefaultIfEmpty().Max();
         }
 
         void Finish()
@@ -161,17 +161,17 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
         }
     }
 
-    private static bool IsFencedOff(IScenarioHost stage, NodeId node) =>
-        stage.Facts.Fenced(node) && !stage.Facts.HasPower(node);
+    private static bool IsFencedOff(IScenarioHost host, NodeId node) =>
+        host.Facts.Fenced(node) && !host.Facts.HasPower(node);
 
     /// <summary>Whether the node has rejoined: its view contains every healthy member that it can reach.</summary>
-    private static bool HasRejoined(IScenarioHost stage, NodeId node)
+    private static bool HasRejoined(IScenarioHost host, NodeId node)
     {
         // A remote node is in no view. It has quorum once it is attached.
-        if (stage.Cluster.RemoteNodes.Contains(node)) return stage.Facts.Quorate(node);
-        if (stage.Facts.ViewOf(node) is not { } view) return false;
-        foreach (var other in stage.Cluster.MemberNodes)
-            if (stage.Injector.IsHealthy(other) && stage.Injector.Cables.AreConnected(node, other)
+        if (host.Cluster.RemoteNodes.Contains(node)) return host.Facts.Quorate(node);
+        if (host.Facts.ViewOf(node) is not { } view) return false;
+        foreach (var other in host.Cluster.MemberNodes)
+            if (host.Injector.IsHealthy(other) && host.Injector.Cables.AreConnected(node, other)
                 && !view.Contains(other))
                 return false;
         return true;

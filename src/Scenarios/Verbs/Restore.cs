@@ -28,18 +28,18 @@ internal sealed record Restore(NodeSelector Nodes) : DirectVerb
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [new Restore(resolver.ResolvePowered(Nodes))];
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        if (stage.ReportIfRefused(Command, stage.Injector.Recovery.HasBackup ? null : "there is no backup"))
+        if (host.ReportIfRefused(Command, host.Injector.Recovery.HasBackup ? null : "there is no backup"))
             return NoUndo;
-        foreach (var node in stage.GetTargets(Nodes, Command))
+        foreach (var node in host.GetTargets(Nodes, Command))
         {
-            stage.Injector.CutPower(node, "is switched off for a restore");
-            stage.Injector.ReplaceDisk(node, () => stage.Injector.Recovery.Restore(node, refusal =>
+            host.Injector.CutPower(node, "is switched off for a restore");
+            host.Injector.ReplaceDisk(node, () => host.Injector.Recovery.Restore(node, refusal =>
             {
-                if (stage.ReportIfRefused(Command, refusal)) return;
-                stage.Report("command", node, "is restored from the backup");
-                stage.Injector.PowerOn(node);
+                if (host.ReportIfRefused(Command, refusal)) return;
+                host.Report("command", node, "is restored from the backup");
+                host.Injector.PowerOn(node);
             }));
         }
 

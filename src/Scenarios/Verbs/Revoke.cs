@@ -58,23 +58,23 @@ internal sealed record Revoke(Grant TicketGrant, bool IsStandby) : DirectVerb
         [this with { TicketGrant = TicketGrant.ResolveNodes(resolver) }];
 
     /// <summary>Revokes the ticket or puts it in standby. Returns the action that undoes this.</summary>
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
         // The state null means "revoked".
-        TicketGrant.SetTicketState(stage, IsStandby ? "standby" : null);
+        TicketGrant.SetTicketState(host, IsStandby ? "standby" : null);
         return () =>
         {
             // Undo: grant the ticket again if a grant step is still in force. Otherwise the ticket ends up revoked.
-            var isGrantInForce = stage.Injector.OperatorIntent.PendingGrants.Contains(TicketGrant.Ticket);
-            if (isGrantInForce) TicketGrant.SetTicketState(stage, AttributeName.Granted);
-            else if (IsStandby) TicketGrant.SetTicketState(stage, state: null);
+            var isGrantInForce = host.Injector.OperatorIntent.PendingGrants.Contains(TicketGrant.Ticket);
+            if (isGrantInForce) TicketGrant.SetTicketState(host, AttributeName.Granted);
+            else if (IsStandby) TicketGrant.SetTicketState(host, state: null);
         };
     }
 
-    private static Revoke? Read(VerbParseContext reading, YamlNode value)
+    private static Revoke? Read(VerbParseContext context, YamlNode value)
     {
-        if (reading.ReadMapping(value) is not { } mapping) return null;
-        var isStandby = reading.Values.Flag(mapping.Get("standby"), "'standby'", otherwise: false);
-        return Grant.Read(reading, mapping) is { } grant ? new Revoke(grant, isStandby) : null;
+        if (context.ReadMapping(value) is not { } mapping) return null;
+        var isStandby = context.Values.Flag(mapping.Get("standby"), "'standby'", otherwise: false);
+        return Grant.Read(context, mapping) is { } grant ? new Revoke(grant, isStandby) : null;
     }
 }

@@ -56,12 +56,12 @@ public sealed record Slow(NodeSelector Nodes, SpanDistribution Takes) : DirectVe
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        foreach (var node in Nodes.Named) stage.Injector.SlowDown(node, Takes == SpanDistribution.Zero ? null : Takes);
+        foreach (var node in Nodes.Named) host.Injector.SlowDown(node, Takes == SpanDistribution.Zero ? null : Takes);
         return () =>
         {
-            foreach (var node in Nodes.Named) stage.Injector.SlowDown(node, latency: null);
+            foreach (var node in Nodes.Named) host.Injector.SlowDown(node, latency: null);
         };
     }
 }

@@ -18,69 +18,69 @@ internal static class StageCommandExtensions
 
     /// <summary>Issues the command for each of the nodes, and reports it in the timeline.</summary>
     public static void SendCommandToEach(
-        this IScenarioHost stage, NodeSelector nodes, OperatorAction action, string verb, string text)
+        this IScenarioHost host, NodeSelector nodes, OperatorAction action, string verb, string text)
     {
-        foreach (var node in stage.GetTargets(nodes, OperatorActionKind.Of(action).Word))
+        foreach (var node in host.GetTargets(nodes, OperatorActionKind.Of(action).Word))
         {
-            stage.Report(verb, node, text);
-            stage.Injector.SendCommand(action, node, subject: 0);
+            host.Report(verb, node, text);
+            host.Injector.SendCommand(action, node, subject: 0);
         }
     }
 
     /// <summary>Returns the nodes that a command targets. If there are none, reports that in the timeline.</summary>
-    public static NodeSet GetTargets(this IScenarioHost stage, NodeSelector nodes, string command)
+    public static NodeSet GetTargets(this IScenarioHost host, NodeSelector nodes, string command)
     {
         if (nodes.Named.IsEmpty)
-            stage.Report(node: null, CommandTimelineEntries.NoEffect(command, "no node fits the step"));
+            host.Report(node: null, CommandTimelineEntries.NoEffect(command, "no node fits the step"));
         return nodes.Named;
     }
 
     /// <summary>Returns whether the node is up to receive a command. If not, reports that in the timeline.</summary>
-    public static bool CheckReachable(this IScenarioHost stage, NodeId node, string command) =>
-        !stage.ReportIfRefused(command, stage.Facts.IsUp(node) ? null : $"{stage.Cluster.NameOf(node)} is down");
+    public static bool CheckReachable(this IScenarioHost host, NodeId node, string command) =>
+        !host.ReportIfRefused(command, host.Facts.IsUp(node) ? null : $"{host.Cluster.NameOf(node)} is down");
 
     /// <summary>Returns whether a reason for refusal is given, and if so reports it in the timeline.</summary>
-    public static bool ReportIfRefused(this IScenarioHost stage, string command, string? reason)
+    public static bool ReportIfRefused(this IScenarioHost host, string command, string? reason)
     {
-        if (reason is not null) stage.Report(node: null, CommandTimelineEntries.NoEffect(command, reason));
+        if (reason is not null) host.Report(node: null, CommandTimelineEntries.NoEffect(command, reason));
         return reason is not null;
     }
 
     /// <summary>Returns the first healthy member with quorum that matches the predicate, or null.</summary>
-    public static NodeId? FindQuorateNode(this IScenarioHost stage, Predicate<NodeId> predicate)
+    public static NodeId? FindQuorateNode(this IScenarioHost host, Predicate<NodeId> predicate)
     {
-        foreach (var node in stage.Cluster.MemberNodes)
-            if (stage.Injector.IsHealthy(node) && stage.Facts.Quorate(node) && predicate(node))
+        foreach (var node in host.Cluster.MemberNodes)
+            if (host.Injector.IsHealthy(node) && host.Facts.Quorate(node) && predicate(node))
                 return node;
         return null;
     }
 
     /// <summary>Starts each of the nodes once it has left, and again if it leaves again before the timeout.</summary>
-    public static void StartAfterLeaving(this IScenarioHost stage, NodeSet nodes)
+    public static void StartAfterLeaving(this IScenarioHost host, NodeSet nodes)
     {
-        foreach (var node in nodes) StartAfterLeaving(stage, node, stage.Now + LeaveTimeout);
+        foreach (var node in nodes) StartAfterLeaving(host, node, host.Now + LeaveTimeout);
     }
 
-    private static void StartAfterLeaving(IScenarioHost stage, NodeId node, TimeSpan deadline)
+    private static void StartAfterLeaving(IScenarioHost host, NodeId node, TimeSpan deadline)
     {
-        stage.RunWhen(
-            () => stage.Now > deadline || IsDaemonDown(),
-            () => stage.Schedule(StartDelay, () => StartIfLeftCleanly(stage, node, deadline)));
+        host.RunWhen(
+            () => host.Now > deadline || IsDaemonDown(),
+            () => host.Schedule(StartDelay, () => StartIfLeftCleanly(host, node, deadline)));
 
-        bool IsDaemonDown() => stage.Injector.HasBooted(node) && !stage.Facts.IsUp(node);
+        bool IsDaemonDown() => host.Injector.HasBooted(node) && !host.Facts.IsUp(node);
     }
 
-    private static void StartIfLeftCleanly(IScenarioHost stage, NodeId node, TimeSpan deadline)
+    private static void StartIfLeftCleanly(IScenarioHost host, NodeId node, TimeSpan deadline)
     {
-        if (stage.Now > deadline) return;
+        if (host.Now > deadline) return;
 
         // A node that is down without having left cleanly was killed by another step, which will also restart it.
         // Only the simulator (IExactTruth) can tell the difference.
-        var wasKilled = stage.Facts is IExactTruth exact && !exact.IsLetGo(node);
+        var wasKilled = host.Facts is IExactTruth exact && !exact.IsLetGo(node);
         if (wasKilled) return;
-        stage.Injector.Start(node);
+        host.Injector.Start(node);
 
         // Keep watching until the deadline, because a leave may still be pending.
-        StartAfterLeaving(stage, node, deadline);
+        StartAfterLeaving(host, node, deadline);
     }
 }

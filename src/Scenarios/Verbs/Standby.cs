@@ -41,9 +41,9 @@ public sealed record Standby(NodeSelector Nodes) : DirectVerb
         [new Standby(resolver.ResolveRunning(Nodes))];
 
     /// <summary>Sends the command, and returns the action that undoes it after the step's <c>for</c> time.</summary>
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        stage.SendCommandToEach(Nodes, OperatorAction.Standby, Definition.Name, "goes on standby");
-        return () => stage.SendCommandToEach(Nodes, OperatorAction.Unstandby, "unstandby", "may run resources again");
+        host.SendCommandToEach(Nodes, OperatorAction.Standby, Definition.Name, "goes on standby");
+        return () => host.SendCommandToEach(Nodes, OperatorAction.Unstandby, "unstandby", "may run resources again");
     }
 }

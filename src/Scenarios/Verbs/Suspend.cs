@@ -49,12 +49,12 @@ public sealed record Suspend(NodeSelector Nodes) : DirectVerb
         [new Suspend(resolver.ResolvePowered(Nodes))];
 
     /// <summary>Suspends the machines, and returns the action that resumes them.</summary>
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        foreach (var node in Nodes.Named) stage.Injector.Suspend(node);
+        foreach (var node in Nodes.Named) host.Injector.Suspend(node);
         return () =>
         {
-            foreach (var node in Nodes.Named) stage.Injector.Wake(node);
+            foreach (var node in Nodes.Named) host.Injector.Wake(node);
         };
     }
 }

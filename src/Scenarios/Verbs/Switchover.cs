@@ -31,12 +31,12 @@ internal sealed record Switchover(OperatorAction Command, int Group, NodeSelecto
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [this with { To = resolver.ResolveRunning(To) }];
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        var id = stage.Cluster.Groups[Group].Id;
-        if (stage.GetTargets(To, $"{Kind.Name} {id}").IsEmpty) return NoUndo;
-        stage.Report(Kind.Name, To.Named.Lowest, $"is to be the primary of {id}");
-        stage.Injector.SendCommand(Command, To.Named.Lowest, Group);
+        var id = host.Cluster.Groups[Group].Id;
+        if (host.GetTargets(To, $"{Kind.Name} {id}").IsEmpty) return NoUndo;
+        host.Report(Kind.Name, To.Named.Lowest, $"is to be the primary of {id}");
+        host.Injector.SendCommand(Command, To.Named.Lowest, Group);
         return NoUndo;
     }
 

@@ -33,26 +33,26 @@ internal sealed record Terminate(NodeSelector Nodes) : DirectVerb
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [new Terminate(resolver.ResolveRunning(Nodes))];
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
         var undo = NoUndo;
-        foreach (var node in stage.GetTargets(Nodes, Definition.Name))
+        foreach (var node in host.GetTargets(Nodes, Definition.Name))
         {
-            var incarnation = stage.Injector.GetIncarnation(node);
+            var incarnation = host.Injector.GetIncarnation(node);
             var isRefused = false;
-            stage.Report("command", node, "is to be fenced, as an agent there has asked");
+            host.Report("command", node, "is to be fenced, as an agent there has asked");
             // The request is sent twice. The answer to the first only gives the node's incarnation (Life), and fences
             // nothing. The second request includes that incarnation, and causes the fencing.
-            stage.Injector.SendRequest(node, new TerminateNode("an agent"), answer =>
+            host.Injector.SendRequest(node, new TerminateNode("an agent"), answer =>
             {
                 if (answer is NodeFenced { Life: { } confirmedIncarnation })
-                    stage.Injector.SendRequest(node, new TerminateNode("an agent", confirmedIncarnation), _ => { });
+                    host.Injector.SendRequest(node, new TerminateNode("an agent", confirmedIncarnation), _ => { });
                 else isRefused = true;
             });
             // The undo waits until the fencing has happened or was refused, and then brings the node back.
-            undo += () => stage.RunWhen(
-                () => isRefused || !stage.Facts.IsUp(node) || stage.Injector.GetIncarnation(node) != incarnation,
-                () => Restart.PowerOnOrStart(stage, node));
+            undo += () => host.RunWhen(
+                () => isRefused || !host.Facts.IsUp(node) || host.Injector.GetIncarnation(node) != incarnation,
+                () => Restart.PowerOnOrStart(host, node));
         }
 
         return undo;

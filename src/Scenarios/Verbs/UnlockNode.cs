@@ -16,7 +16,7 @@ internal sealed record UnlockNode(NodeSelector Nodes) : DirectVerb
         examples:
           - n1
         """,
-        (reading, value) => reading.ReadNodes(value) is { } nodes ? new UnlockNode(nodes) : null)
+        (parseContext, value) => parseContext.ReadNodes(value) is { } nodes ? new UnlockNode(nodes) : null)
     {
         Role = VerbRole.Cure,
 
@@ -38,9 +38,9 @@ internal sealed record UnlockNode(NodeSelector Nodes) : DirectVerb
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [new UnlockNode(resolver.ResolveAny(Nodes))];
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        stage.SendCommandToEach(Nodes, OperatorAction.Unlock, LockNode.Definition.Name, "is unlocked");
+        host.SendCommandToEach(Nodes, OperatorAction.Unlock, LockNode.Definition.Name, "is unlocked");
         return NoUndo;
     }
 }

@@ -37,10 +37,10 @@ internal sealed record Unmaintenance(NodeSelector Nodes) : DirectVerb
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [new Unmaintenance(resolver.ResolveAny(Nodes))];
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
         const string timelineText = "is looked after again";
-        stage.SendCommandToEach(Nodes, OperatorAction.Unmaintenance, Maintenance.Definition.Name, timelineText);
+        host.SendCommandToEach(Nodes, OperatorAction.Unmaintenance, Maintenance.Definition.Name, timelineText);
         return NoUndo;
     }
 }

@@ -37,13 +37,13 @@ public sealed record Unmanage(int Group) : DirectVerb
 
     public override bool IsEndedBy(Verb later) => later is Manage manage && manage.Group == Group;
 
-    internal override YamlNode Write(StepWriter steps) => MappingBuilder.Word(steps.Cluster.Groups[Group].Id);
+    internal override YamlNode Write(StepWriter steps) => MappingBuilder.CreateScalar(steps.Cluster.Groups[Group].Id);
 
     /// <summary>Sends the command, and returns the action that undoes it when the duration is over.</summary>
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        stage.Report(Definition.Name, node: null, $"{stage.Cluster.Groups[Group].Id} is unmanaged");
-        stage.Injector.SendCommand(OperatorAction.Unmanage, node: default, Group);
-        return () => new Manage(Group).Execute(stage);
+        host.Report(Definition.Name, node: null, $"{host.Cluster.Groups[Group].Id} is unmanaged");
+        host.Injector.SendCommand(OperatorAction.Unmanage, node: default, Group);
+        return () => new Manage(Group).Execute(host);
     }
 }

@@ -25,12 +25,12 @@ public sealed record Unmove(int Group) : DirectVerb
 
     internal override IReadOnlyList<Act> RequiredOperations => [Act.Command];
 
-    internal override YamlNode Write(StepWriter steps) => MappingBuilder.Word(steps.Cluster.Groups[Group].Id);
+    internal override YamlNode Write(StepWriter steps) => MappingBuilder.CreateScalar(steps.Cluster.Groups[Group].Id);
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        stage.Report("unmove", node: null, $"{stage.Cluster.Groups[Group].Id} may go where its scores say");
-        stage.Injector.SendCommand(OperatorAction.Unmove, node: default, Group);
+        host.Report("unmove", node: null, $"{host.Cluster.Groups[Group].Id} may go where its scores say");
+        host.Injector.SendCommand(OperatorAction.Unmove, node: default, Group);
         return NoUndo;
     }
 }

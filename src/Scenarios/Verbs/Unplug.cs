@@ -38,17 +38,17 @@ public sealed record Unplug(NodeSelector Nodes) : DirectVerb
         [new Unplug(resolver.ResolveAny(Nodes))];
 
     /// <summary>Cuts all links of the nodes. Returns the action that plugs the cables in again.</summary>
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
         var fault = new LinkFault { IsCut = true, UnpluggedNodes = Nodes.Named };
-        var cables = stage.Injector.Cables;
-        cables.Add(fault, Nodes.Named, stage.Cluster.AllNodes, bothWays: true);
-        var cable = $"the cable of {stage.Cluster.NamesOf(Nodes.Named)}";
-        stage.Report("unplug", node: null, $"{cable} is pulled");
+        var cables = host.Injector.Cables;
+        cables.Add(fault, Nodes.Named, host.Cluster.AllNodes, bothWays: true);
+        var cable = $"the cable of {host.Cluster.NamesOf(Nodes.Named)}";
+        host.Report("unplug", node: null, $"{cable} is pulled");
         return () =>
         {
             cables.Remove(fault);
-            stage.Report(node: null, new Healed($"{cable} is plugged in again"));
+            host.Report(node: null, new Healed($"{cable} is plugged in again"));
         };
     }
 }

@@ -27,9 +27,9 @@ public sealed record Unstandby(NodeSelector Nodes) : DirectVerb
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [new Unstandby(resolver.ResolveStandby(Nodes))];
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
-        stage.SendCommandToEach(Nodes, OperatorAction.Unstandby, Definition.Name, "may run resources again");
+        host.SendCommandToEach(Nodes, OperatorAction.Unstandby, Definition.Name, "may run resources again");
         return NoUndo;
     }
 }

@@ -48,12 +48,12 @@ public sealed record Upgrade(NodeSelector Nodes) : DirectVerb
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [new Upgrade(resolver.ResolveAny(Nodes))];
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
         foreach (var node in Nodes.Named)
         {
-            stage.Report("upgrade", node, "gets the newest release, for its next start");
-            stage.Injector.Upgrade(node);
+            host.Report("upgrade", node, "gets the newest release, for its next start");
+            host.Injector.Upgrade(node);
         }
 
         return NoUndo;

@@ -40,7 +40,7 @@ public sealed record Wait(Condition Until, TimeSpan For, TimeSpan? Within) : Ver
 
     internal override YamlNode Write(StepWriter steps)
     {
-        var wait = new MappingBuilder().Add("until", MappingBuilder.Quote(Until.Text)).AddTime("for", For);
+        var wait = new MappingBuilder().Add("until", MappingBuilder.CreateQuotedScalar(Until.Text)).AddTime("for", For);
         return Within is { } within ? wait.Add("within", TimeText.Write(within)).Mapping : wait.Mapping;
     }
 
@@ -48,39 +48,39 @@ public sealed record Wait(Condition Until, TimeSpan For, TimeSpan? Within) : Ver
     {
         // A wait has no random choices to resolve. The call only reports the step to the host of the run.
         run.Resolve(this);
-        var stage = run.Host;
+        var host = run.Host;
         var attempt = 0;
         var isFinished = false;
         if (Within is { } within)
         {
-            stage.Schedule(within, () =>
+            host.Schedule(within, () =>
             {
                 if (isFinished) return;
                 isFinished = true;
-                stage.Fail($"waited {within.TotalSeconds} s in vain for: {Until}");
+                host.Fail($"waited {within.TotalSeconds} s in vain for: {Until}");
             });
         }
 
         AwaitCondition();
 
-        bool IsConditionTrue() => Until.Holds(stage.Facts, run.LoopNode);
+        bool IsConditionTrue() => Until.Holds(host.Facts, run.LoopNode);
 
         // An attempt begins when the condition becomes true, and succeeds if it stays true for the time 'For'. Each
         // attempt starts a timer, and a watch for the condition turning false. If the watch fires first, it increments
         // the attempt number, so that the timer does nothing, and begins to wait again. RunWhen cannot be cancelled, so
         // its conditions also become true once the wait has finished, and its callbacks then return at once.
-        void AwaitCondition() => stage.RunWhen(() => isFinished || IsConditionTrue(), () =>
+        void AwaitCondition() => host.RunWhen(() => isFinished || IsConditionTrue(), () =>
         {
             if (isFinished) return;
             var thisAttempt = ++attempt;
-            stage.Schedule(For, () =>
+            host.Schedule(For, () =>
             {
                 if (isFinished || thisAttempt != attempt) return;
                 isFinished = true;
-                stage.NotifyChanged();
+                host.NotifyChanged();
                 onDone();
             });
-            stage.RunWhen(() => isFinished || thisAttempt != attempt || !IsConditionTrue(), () =>
+            host.RunWhen(() => isFinished || thisAttempt != attempt || !IsConditionTrue(), () =>
             {
                 if (isFinished || thisAttempt != attempt) return;
                 attempt++;

@@ -9,10 +9,11 @@ namespace Ocf.Scenarios;
 /// for refusal.
 /// </summary>
 /// <param name="original">The scenario's cluster, without any edit.</param>
-/// <param name="apply">Makes the test environment apply a change on top of the edited cluster.</param>
+/// <param name="applyToEnvironment">Makes the test environment apply a change on top of the edited cluster.</param>
 /// <param name="killClient">Kills the client that is applying a file. Returns false if no client runs.</param>
 internal sealed class EditedCluster(
-    ClusterConfiguration original, Action<ClusterConfiguration, ClusterChange> apply, Func<bool> killClient)
+    ClusterConfiguration original, Action<ClusterConfiguration, ClusterChange> applyToEnvironment,
+    Func<bool> killClient)
     : IClusterEditor
 {
     // The edits in force, oldest first. Each is a command line, such as "resource update db version=2".
@@ -48,7 +49,7 @@ internal sealed class EditedCluster(
             return "a scenario cannot have an added constraint while a resource or node is removed";
         _edits = edits;
         _change = change;
-        apply(SimulatedCluster.WithActualFenceScopes(edited), change);
+        applyToEnvironment(SimulatedCluster.WithActualFenceScopes(edited), change);
         return null;
     }
 }

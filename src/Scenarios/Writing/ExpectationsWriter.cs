@@ -14,10 +14,11 @@ internal sealed class ExpectationsWriter(Scenario scenario)
         var hasDefaultInvariants = expect.Named.Count == 0 && expect.Promises.SequenceEqual(scenario.Testbed.Promises);
         // The default invariants are written only if the section would otherwise say nothing.
         if (hasNoClaimsOrLimits || !hasDefaultInvariants)
-            builder.Add("invariants", MappingBuilder.Words(ListInvariantNames(expect)));
+            builder.Add("invariants", MappingBuilder.CreateSequence(ListInvariantNames(expect)));
         if (expect.WithoutExemptions.Count > 0)
             builder.Add(
-                "no-exemptions", MappingBuilder.Words(expect.WithoutExemptions.Select(invariant => invariant.Word)));
+                "no-exemptions",
+                MappingBuilder.CreateSequence(expect.WithoutExemptions.Select(invariant => invariant.Word)));
         foreach (var kind in expect.Claims.Select(claim => claim.Kind).Distinct())
         {
             var claims = expect.Claims.Where(claim => claim.Kind == kind).Select(Write);
@@ -53,7 +54,8 @@ internal sealed class ExpectationsWriter(Scenario scenario)
                 .Add("workload", scenario.Workloads[claim.Workload].Id)
                 .Add("check", "linearizable")
                 .Mapping;
-        var builder = new MappingBuilder().Add("id", claim.Id).Add("that", MappingBuilder.Quote(claim.That.Text));
+        var builder =
+            new MappingBuilder().Add("id", claim.Id).Add("that", MappingBuilder.CreateQuotedScalar(claim.That.Text));
         // After, During and Outside are indexes of steps. A negative index means that the key is absent.
         if (claim.HasDeadline)
             return builder
@@ -75,7 +77,7 @@ internal sealed class ExpectationsWriter(Scenario scenario)
     {
         if (edge is null) return null;
         // An edge is either a step or, if its step index is negative, a fixed time.
-        return MappingBuilder.Word(edge.Step < 0 ? TimeText.Write(edge.Time) : GetStepId(edge.Step));
+        return MappingBuilder.CreateScalar(edge.Step < 0 ? TimeText.Write(edge.Time) : GetStepId(edge.Step));
     }
 
     private static YamlMapping Write(Limit limit)
@@ -85,7 +87,7 @@ internal sealed class ExpectationsWriter(Scenario scenario)
         {
             // A bound's text is its YAML key, a space, and its value.
             var space = bound.Text.IndexOf(' ');
-            builder.Add(bound.Text[..space], MappingBuilder.Quote(bound.Text[(space + 1)..]));
+            builder.Add(bound.Text[..space], MappingBuilder.CreateQuotedScalar(bound.Text[(space + 1)..]));
         }
 
         return builder.Mapping;

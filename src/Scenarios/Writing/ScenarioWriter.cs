@@ -15,7 +15,7 @@ public static class ScenarioWriter
         if (scenario.For(seed) is not { GeneratedFile: { } file } run) return null;
         return $"# Generated from {scenario.Name} with seed {seed}.\n"
             + string.Concat(run.FeatureIndexes.Select(index => $"# - {run.Testbed.Features[index].Name}\n"))
-            + YamlWriter.Write(WithoutSweepClaims(file).Put("seeds", MappingBuilder.Word($"{seed}")));
+            + YamlWriter.Write(WithoutSweepClaims(file).Put("seeds", MappingBuilder.CreateScalar($"{seed}")));
     }
 
     /// <summary>Builds the YAML tree of a scenario's file. A key whose value is null is left out.</summary>
@@ -25,7 +25,7 @@ public static class ScenarioWriter
             .Add("ocf", "1")
             .Add("name", scenario.Name)
             .AddUnless(scenario.Summary == "", "summary", scenario.Summary);
-        if (scenario.Tags.Count > 0) builder.Add("tags", MappingBuilder.Words(scenario.Tags));
+        if (scenario.Tags.Count > 0) builder.Add("tags", MappingBuilder.CreateSequence(scenario.Tags));
         var levels = new MappingBuilder();
         if (scenario.ProtocolLevels is var (from, to)) levels.Add("from", $"{from}").Add("to", $"{to}");
         return builder
@@ -34,7 +34,7 @@ public static class ScenarioWriter
             .AddUnless(scenario.Outcome == Outcome.Pass, "outcome", scenario.Outcome.ToString().ToLowerInvariant())
             .AddUnlessEmpty("protocol-levels", levels)
             // A scenario that generates its cluster from the seed has the rules for that instead of a fixed cluster.
-            .Add("cluster", scenario.Drawn?.Write()
+            .Add("cluster", scenario.Drawn?.ToYaml()
                 ?? new ClusterWriter(scenario.Cluster, scenario.Name, scenario.Devices, scenario.Clocks).Write())
             .Add("other-cluster", scenario.OtherCluster is { } other
                 ? new ClusterWriter(other.Configuration, defaultName: "", other.Devices, other.Clocks).Write()
@@ -73,8 +73,8 @@ public static class ScenarioWriter
         .Mapping;
 
     private static YamlNode WriteSeeds(SeedSet seeds) => seeds.Ranges.Count == 1
-        ? MappingBuilder.Word($"{seeds.Ranges[0]}")
-        : MappingBuilder.Words(seeds.Ranges.Select(range => $"{range}"));
+        ? MappingBuilder.CreateScalar($"{seeds.Ranges[0]}")
+        : MappingBuilder.CreateSequence(seeds.Ranges.Select(range => $"{range}"));
 
     /// <summary>Writes <c>network</c>: the link properties that differ from the defaults, and the link rules.</summary>
     private static MappingBuilder WriteNetwork(Scenario scenario)

@@ -77,10 +77,10 @@ public sealed class Coverage(Testbed testbed)
     }
 
     /// <summary>Counts each protocol state that the raised event shows to have been reached.</summary>
-    /// <param name="probes">The indexes of the probes that watch the event's type.</param>
-    internal void CountRaised(Kernel.Event raised, int[] probes)
+    /// <param name="probeIndexes">The indexes of the probes that watch the event's type.</param>
+    internal void CountRaised(Kernel.Event raised, int[] probeIndexes)
     {
-        foreach (var probeIndex in probes)
+        foreach (var probeIndex in probeIndexes)
             if (testbed.Probes[probeIndex].IsReachedBy?.Invoke(raised) == true)
                 _stateCounts[probeIndex]++;
     }

@@ -19,13 +19,13 @@ internal static class ConflictFinder
         RecordedRun run, long eventNumber, NodeId startingNode, int resource)
     {
         var now = run.EventAt(eventNumber).Time;
-        foreach (var active in run.Recording.Active[resource])
+        foreach (var interval in run.Recording.Active[resource])
         {
             // An interval that has not ended has a negative end time.
-            var hasEnded = active.Until >= 0 && active.Until <= now;
-            if (active.Node == startingNode || active.From > now || hasEnded) continue;
+            var hasEnded = interval.Until >= 0 && interval.Until <= now;
+            if (interval.Node == startingNode || interval.From > now || hasEnded) continue;
             var started = run.FindLastKeyEvent(
-                eventNumber, keyEvent => keyEvent.Node == active.Node && keyEvent.Time == active.From
+                eventNumber, keyEvent => keyEvent.Node == interval.Node && keyEvent.Time == interval.From
                     && keyEvent.What is ResourceChanged { How: ResourceChange.Start });
             if (started is null) continue;
             yield return Clue.FromKeyEvent(started, ClueWeights.Action);
@@ -42,10 +42,10 @@ internal static class ConflictFinder
         foreach (var other in run.Scenario.Cluster.AllNodes)
         {
             // The steps come newest first, so this finds the other node's latest decision about its quorum.
-            var last = run.StepsUpTo(eventNumber, other)
+            var latestDecision = run.StepsUpTo(eventNumber, other)
                 .Select(step => step.Happened).OfType<QuorumDecided>().FirstOrDefault();
-            if (other == node || last is not { Quorate: true }) continue;
-            if (last.View.Nodes.Overlaps(decided.View.Nodes)) continue;
+            if (other == node || latestDecision is not { Quorate: true }) continue;
+            if (latestDecision.View.Nodes.Overlaps(decided.View.Nodes)) continue;
             var keyEvent = run.FindLastKeyEvent(eventNumber, each => each.Node == other && each.What is ViewChanged);
             if (keyEvent is null) continue;
             yield return Clue.FromKeyEvent(keyEvent, ClueWeights.WrongBelief);

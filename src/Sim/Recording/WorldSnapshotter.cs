@@ -39,7 +39,7 @@ internal static class WorldSnapshotter
         {
             { IsRunning: false } => "does not run",
             { IsPaused: true } => "is frozen",
-            _ => $"runs, incarnation {node.IncarnationCount}",
+            _ => $"runs, incarnation {node.SimulatedIncarnation}",
         };
         state.Add("daemon", daemon);
         var ahead = (node.Now.Ticks - world.Simulation.Now) / (decimal)TimeSpan.TicksPerMillisecond;

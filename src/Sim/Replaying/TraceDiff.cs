@@ -18,14 +18,15 @@ public static class TraceDiff
     /// <param name="right">Performs the second run in the same way.</param>
     public static TraceDifference? Find(Func<ITraceWindow?, RunResult> left, Func<ITraceWindow?, RunResult> right)
     {
-        var leftRun = left(null);
-        var rightRun = right(null);
-        if (leftRun.TraceHash == rightRun.TraceHash) return null;
+        var leftResult = left(null);
+        var rightResult = right(null);
+        if (leftResult.TraceHash == rightResult.TraceHash) return null;
 
         var commonCheckpoints = 0;
-        var comparableCheckpoints = Math.Min(leftRun.Checkpoints.Count, rightRun.Checkpoints.Count);
+        var comparableCheckpoints = Math.Min(leftResult.Checkpoints.Count, rightResult.Checkpoints.Count);
         while (commonCheckpoints < comparableCheckpoints
-            && leftRun.Checkpoints[commonCheckpoints] == rightRun.Checkpoints[commonCheckpoints]) commonCheckpoints++;
+            && leftResult.Checkpoints[commonCheckpoints] == rightResult.Checkpoints[commonCheckpoints])
+                commonCheckpoints++;
 
         // Repeat both runs, and record the entries that follow the last common checkpoint.
         var firstEntry = (long)commonCheckpoints * Trace.CheckpointEvery;

@@ -15,7 +15,7 @@ public static class TraceWriter
     public static void Write(RunTrace trace, Stream stream)
     {
         var content = SerializeContent(trace);
-        var packed = Compress(content);
+        var compressed = Compress(content);
         var header = Encoding.UTF8.GetBytes(
             $"{TraceHeader.Magic} {TraceHeader.FormatVersion}\n"
             + $"{TraceHeader.Program} {ReplaceControlCharacters(trace.Program)}\n"
@@ -24,18 +24,18 @@ public static class TraceWriter
             + $"{TraceHeader.Search} {ReplaceControlCharacters(trace.Search == "" ? TraceHeader.None : trace.Search)}\n"
             + $"{TraceHeader.Slot} {trace.Slot?.Ticks.ToString() ?? TraceHeader.None}\n"
             + $"{TraceHeader.Hash} {trace.Hash:x16}\n"
-            + $"{TraceHeader.Content} {packed.Length} {content.Length}\n");
+            + $"{TraceHeader.Content} {compressed.Length} {content.Length}\n");
         stream.Write(header);
-        stream.Write(Encoding.ASCII.GetBytes($"{TraceHeader.Digest} {ComputeDigest(header, packed):x16}\n\n"));
-        stream.Write(packed);
+        stream.Write(Encoding.ASCII.GetBytes($"{TraceHeader.Digest} {ComputeDigest(header, compressed):x16}\n\n"));
+        stream.Write(compressed);
     }
 
     /// <summary>Hashes the header lines above the digest, and the compressed content.</summary>
-    internal static ulong ComputeDigest(ReadOnlySpan<byte> header, ReadOnlySpan<byte> packed)
+    internal static ulong ComputeDigest(ReadOnlySpan<byte> header, ReadOnlySpan<byte> compressed)
     {
         var hash = new XxHash3();
         hash.Append(header);
-        hash.Append(packed);
+        hash.Append(compressed);
         return hash.GetCurrentHashAsUInt64();
     }
 
@@ -66,9 +66,9 @@ public static class TraceWriter
 
     private static byte[] Compress(byte[] content)
     {
-        using var packed = new MemoryStream();
-        using (var brotli = new BrotliStream(packed, CompressionLevel.Optimal)) brotli.Write(content);
-        return packed.ToArray();
+        using var compressed = new MemoryStream();
+        using (var brotli = new BrotliStream(compressed, CompressionLevel.Optimal)) brotli.Write(content);
+        return compressed.ToArray();
     }
 
     /// <summary>Writes the bytes, preceded by their length.</summary>

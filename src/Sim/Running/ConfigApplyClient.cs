@@ -46,7 +46,7 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
     private int _requestCount;
 
     // How often an operator had recovered the cluster or restored a node when the pending file was written.
-    private int _recoveryCount;
+    private int _recoveryCountAtEdit;
 
     /// <summary>Builds a new cluster file and starts to apply it. It replaces any file that is still pending.</summary>
     /// <param name="edited">The scenario's cluster with the operator's edits.</param>
@@ -56,7 +56,7 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
         if (_pendingFile is not null && _pendingFile != _sentFile)
             world.Report(node: null, CommandTimelineEntries.FileReplaced);
         var file = world.FileRegistry.Add(RebaseOnNewestFile(edited, change));
-        _recoveryCount = world.Exemptions.Quorums.RecoveryCount;
+        _recoveryCountAtEdit = world.Exemptions.Quorums.RecoveryCount;
         // A change of only the nodes or the fence devices needs no running cluster. Removed names a deleted group.
         var changesNodesOrDevices =
             change is { Removed: null } and ({ Absent.IsEmpty: false } or { Devices.Count: > 0 });
@@ -64,9 +64,9 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
         {
             // No node has run yet, so the nodes simply start with this file. The cluster then has never seen the nodes
             // that the file lacks.
-            var first = file.Cluster with { Agreed = new AgreedText((ulong)world.Files.Count, file.Text) };
-            applied.Add(first, edited, change);
-            foreach (var node in first.AllNodes) world.Nodes[node.Index].Program.File = first;
+            var initialFile = file.Cluster with { Agreed = new AgreedText((ulong)world.Files.Count, file.Text) };
+            applied.Add(initialFile, edited, change);
+            foreach (var node in initialFile.AllNodes) world.Nodes[node.Index].Installation.File = initialFile;
             return;
         }
 
@@ -90,7 +90,7 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
         // While the file waited, commands or a recovery may have changed the newest file. Bring it up to date.
         var recipe = RebaseOnNewestFile(file.Recipe.Edited, file.Recipe.Change);
         if (recipe != file.Recipe) file = world.FileRegistry.Add(recipe);
-        if (_recoveryCount != world.Exemptions.Quorums.RecoveryCount) file = AdaptToRecovery(file);
+        if (_recoveryCountAtEdit != world.Exemptions.Quorums.RecoveryCount) file = AdaptToRecovery(file);
         _pendingFile = file;
         var removed = world.Files[^1].AllNodes - file.Cluster.AllNodes;
         AskToLeave(removed);
@@ -113,14 +113,14 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
     /// </summary>
     private SimFile AdaptToRecovery(SimFile file)
     {
-        var last = world.Files[^1];
+        var newestFile = world.Files[^1];
         var recipe = file.Recipe;
-        var voteless = (last.MemberNodes & file.Cluster.MemberNodes)
-            .Where(node => last.Nodes[node.Index].Votes == 0 && file.Cluster.Nodes[node.Index].Votes > 0);
-        return voteless.IsEmpty
+        var nodesThatLostVotes = (newestFile.MemberNodes & file.Cluster.MemberNodes)
+            .Where(node => newestFile.Nodes[node.Index].Votes == 0 && file.Cluster.Nodes[node.Index].Votes > 0);
+        return nodesThatLostVotes.IsEmpty
             ? file
             : world.FileRegistry.Add(
-                QuorumRecovery.WithoutVotes(file.Cluster, voteless), recipe, file.OnApplied,
+                QuorumRecovery.WithoutVotes(file.Cluster, nodesThatLostVotes), recipe, file.OnApplied,
                 recipe.Change.CommentBytes);
     }
 
@@ -219,11 +219,11 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
     /// </summary>
     private FileRecipe RebaseOnNewestFile(ClusterConfiguration edited, ClusterChange change)
     {
-        var last = world.FileRegistry.RecipeOf(world.Files[^1]);
+        var newestRecipe = world.FileRegistry.RecipeOf(world.Files[^1]);
         // Added holds the nodes that the previous change left out, and that 'ocf node add' has brought in since. A new
         // change has its own list of nodes to leave out, so Added then starts empty.
-        var added = ReferenceEquals(change, last.Change) ? last.Added : NodeSet.Empty;
-        return last with { Edited = edited, Change = change, Added = added };
+        var added = ReferenceEquals(change, newestRecipe.Change) ? newestRecipe.Added : NodeSet.Empty;
+        return newestRecipe with { Edited = edited, Change = change, Added = added };
     }
 
     /// <summary>Commands those of the nodes that are healthy and have quorum to leave, once per incarnation.</summary>
@@ -233,8 +233,8 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
         {
             var node = world.Nodes[id.Index];
             if (!node.IsHealthy || !world.Truth.Beliefs.IsQuorate(id)) continue;
-            if (_incarnationAskedToLeave[id.Index] == node.IncarnationCount) continue;
-            _incarnationAskedToLeave[id.Index] = node.IncarnationCount;
+            if (_incarnationAskedToLeave[id.Index] == node.SimulatedIncarnation) continue;
+            _incarnationAskedToLeave[id.Index] = node.SimulatedIncarnation;
             world.Operators.SendCommand(node, OperatorAction.Leave, id, subject: 0);
         }
     }
@@ -248,7 +248,7 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
     {
         if (file != _sentFile) return;
         var outdatedNodes =
-            world.Nodes.Where(node => !nodes.Contains(node.Id) && node.Program.File.AllNodes.Overlaps(nodes))
+            world.Nodes.Where(node => !nodes.Contains(node.Id) && node.Installation.File.AllNodes.Overlaps(nodes))
                 .ToList();
         if (outdatedNodes.Exists(node => node.Stack?.Of<Reconfiguration>().LagReason is not null)) AskToLeave(nodes);
         if (outdatedNodes.Count > 0) ScheduleLeaveCheck(nodes, file);

@@ -44,11 +44,11 @@ internal sealed class DatabaseOperator(
         if (goal?.Task == DatabaseTask.Upgrade) goal = goal with { Place = new(SimReplication.FirstVersion + 1) };
         replication.Writes.IsUpgradeUndoRequested |= goal?.Task == DatabaseTask.Undo;
         world.Operators.HasSentAny = true;
-        Send(new DatabaseOrder(replication.NextId(), _resourceId, goal, Date: nowMicroseconds));
+        SendOrder(new DatabaseOrder(replication.NextId(), _resourceId, goal, Date: nowMicroseconds));
     }
 
     /// <summary>Sends the order, and repeats it until the cluster either objects or accepts it.</summary>
-    private void Send(DatabaseOrder order) => SendRequest(new OrderDatabase(order), answer =>
+    private void SendOrder(DatabaseOrder order) => SendRequest(new OrderDatabase(order), answer =>
     {
         // Previewed is the answer of the check that precedes the order. StateChanged says that the order was stored.
         var isAccepted = answer is Previewed { Outcome: OperatorOutcome.Done }
@@ -57,7 +57,7 @@ internal sealed class DatabaseOperator(
             world.Report(node: null,
                 CommandTimelineEntries.NoEffect($"database {order.Goal?.Word ?? "cancel"} {_resourceId}", objection));
         else if (isAccepted) SuperviseProcedure(order.Goal?.Task, isVersionSet: false);
-        else scheduler.After(PollInterval, () => Send(order));
+        else scheduler.After(PollInterval, () => SendOrder(order));
     });
 
     /// <summary>
@@ -113,20 +113,20 @@ internal sealed class DatabaseOperator(
     {
         _requestCount++;
         if (_requestCount > MaxRequests) return;
-        SimNode[] ready =
+        SimNode[] eligibleNodes =
         [
             .. world.Nodes.Where(node => node is { IsHealthy: true, Stack.Context.IsRemote: false }
                 && world.Truth.Beliefs.IsQuorate(node.Id)),
         ];
         // The request may change the cluster, so cancel any pending comparison of a dry run with the real outcome.
         world.Truth.DryRuns.OnDisturbed();
-        if (ready is [])
+        if (eligibleNodes is [])
         {
             scheduler.After(delay: 0, () => onAnswer(null));
             return;
         }
 
-        var receiver = ready[_requestCount % ready.Length];
+        var receiver = eligibleNodes[_requestCount % eligibleNodes.Length];
         // Defer the callback, because the answer arrives during a step of the node.
         var call = new SimCall(receiver, answer => scheduler.After(delay: 0, () => onAnswer(answer)));
         call.Send(request);

@@ -53,7 +53,7 @@ internal sealed class Epilogue(
             // Without a running node there is no status to follow.
             if (administrator is null || !world.Nodes.Any(node => node.HasManager)) return true;
             // From here on an operator is present, so L1 no longer exempts a wait that an operator can end.
-            world.Exemptions.InvariantServedByOperator = ResourcesTestbed.Converges.Id;
+            world.Exemptions.InvariantAfterOperatorIntervention = ResourcesTestbed.Converges.Id;
             // If the cluster has converged even so, the operator has nothing to do.
             if (!invariants.IsConvergenceUnsatisfied()) return true;
             _deadlinesRestartedAt = now;

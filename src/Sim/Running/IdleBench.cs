@@ -83,12 +83,13 @@ public static class IdleBench
             groups[i] = new ResourceGroup(i, resource.Id, [resource], nodeScores, Stickiness: 0, Started: true);
         }
 
-        var names = new NodeConfiguration[nodes];
-        for (var i = 0; i < nodes; i++) names[i] = new NodeConfiguration($"n{i + 1}");
-        var all = NodeSet.FirstNodes(nodes);
+        var nodeConfigurations = new NodeConfiguration[nodes];
+        for (var i = 0; i < nodes; i++) nodeConfigurations[i] = new NodeConfiguration($"n{i + 1}");
+        var allNodes = NodeSet.FirstNodes(nodes);
         return new ClusterConfiguration(
-            "bench", names, new QuorumOptions(), TimingOptions.Default, ClusterProperties.Default,
-            [new FencingDevice(Index: 0, "pdu", "sim:power-switch", all, Parameters: [], timeout, new TimeSpan[nodes])],
+            "bench", nodeConfigurations, new QuorumOptions(), TimingOptions.Default, ClusterProperties.Default,
+            [new FencingDevice(
+                Index: 0, "pdu", "sim:power-switch", allNodes, Parameters: [], timeout, new TimeSpan[nodes])],
             groups);
     }
 }

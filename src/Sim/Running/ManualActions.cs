@@ -19,7 +19,7 @@ internal sealed class ManualActions(World world, WorldFacts facts)
         var truth = world.Truth;
         // The node's cluster file may have changed during the run, so the resource may have another id and index there.
         // The index is negative if the file no longer has the resource.
-        var file = world.Nodes[node.Index].Program.File;
+        var file = world.Nodes[node.Index].Installation.File;
         var indexInFile =
             file.FindResource(ResourceAliases.FindCurrentId(file, world.Configuration.Resources[resource].Id));
         var presentOn = truth.Resource(resource).PresentOn;
@@ -50,7 +50,7 @@ internal sealed class ManualActions(World world, WorldFacts facts)
                 break;
             default: // A start or a move.
                 if (action == ManualAction.Move) truth.OnStopped(resource, presentOn.Lowest);
-                truth.Copies.Start(file.Resources[indexInFile] with { Index = resource }, node);
+                truth.RunningParameters.Start(file.Resources[indexInFile] with { Index = resource }, node);
                 break;
         }
 

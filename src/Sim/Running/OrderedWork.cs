@@ -26,12 +26,12 @@ public sealed class OrderedWork<TItem, TResult>
     private long _deliveredCount;
 
     private OrderedWork(
-        IEnumerator<TItem> items, Func<TItem, TResult> work, Action<TResult> take, int workers,
+        IEnumerator<TItem> items, Func<TItem, TResult> work, Action<TResult> onResult, int workers,
         CancellationToken cancellation)
     {
         _items = items;
         _work = work;
-        _onResult = take;
+        _onResult = onResult;
         _workers = workers;
         _cancellation = cancellation;
     }

@@ -45,10 +45,10 @@ internal sealed class ProcedureClients(World world, ActionScheduler scheduler)
     /// <summary>Kills the clients that are waiting for an answer. Returns false if there are none.</summary>
     public bool Kill()
     {
-        var running = _clients.FindAll(each => each.Call is not null);
-        _clients.RemoveAll(running.Contains);
-        foreach (var client in running) client.Call?.Kill();
-        return running.Count > 0;
+        var waitingClients = _clients.FindAll(each => each.Call is not null);
+        _clients.RemoveAll(waitingClients.Contains);
+        foreach (var client in waitingClients) client.Call?.Kill();
+        return waitingClients.Count > 0;
     }
 
     /// <summary>Asks a member to cancel the running procedure, as <c>ocf cluster cancel</c> does.</summary>
@@ -92,21 +92,22 @@ internal sealed class ProcedureClients(World world, ActionScheduler scheduler)
         if (wasKilled) return;
         var isRotation = client.Kind == ProcedureKind.RotateKey;
         // A node is never asked to add or remove itself.
-        SimNode[] ready = [.. world.Nodes.Where(node => IsReady(node) && (isRotation || node.Id != client.Node))];
+        SimNode[] readyMembers =
+            [.. world.Nodes.Where(node => IsReady(node) && (isRotation || node.Id != client.Node))];
         // Additions and removals of the same node are sent one at a time, in order.
         var isClientsTurn = isRotation
             || _clients.Find(each => each.Node == client.Node && each.Kind != ProcedureKind.RotateKey) == client;
-        if (ready.Length == 0 || !isClientsTurn)
+        if (readyMembers.Length == 0 || !isClientsTurn)
         {
             scheduler.After(RetryDelay, () => Send(client));
             return;
         }
 
         // For a rotation, prefer the client's own node if it is ready. Otherwise ask the members in turn.
-        var member = Array.Find(ready, each => each.Id == client.Node);
+        var member = Array.Find(readyMembers, each => each.Id == client.Node);
         if (member is null)
         {
-            member = ready[_requestCount % ready.Length];
+            member = readyMembers[_requestCount % readyMembers.Length];
             _requestCount++;
         }
 

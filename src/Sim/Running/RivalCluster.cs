@@ -26,7 +26,7 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     private readonly World _home;
     private readonly WorldFacts _facts;
     private readonly ActionScheduler _scheduler;
-    private readonly SimStage _stage;
+    private readonly SimStage _scenarioHost;
     private readonly ComponentStatusWatcher _statusWatcher;
     private readonly SharedArbiterConnection _arbiters;
 
@@ -72,7 +72,7 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
         // The three empty callbacks would grant an exemption, fail the run and stop the run. None is needed: an
         // exemption at the other site does not apply to the home world, and the verbs that fail or stop a run are never
         // performed at the other site.
-        _stage = new SimStage(World, _facts, _scheduler, forwardingLog, _ => { }, _ => { }, () => { });
+        _scenarioHost = new SimStage(World, _facts, _scheduler, forwardingLog, _ => { }, _ => { }, () => { });
         World.Chronicle.EventAdded += ForwardKeyEvent;
     }
 
@@ -100,13 +100,13 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     {
         if (_isInsideRunInWorld)
         {
-            action(_stage);
+            action(_scenarioHost);
             return;
         }
 
         _isInsideRunInWorld = true;
         World.Simulation.AdvanceTimeTo(_home.Simulation.Now);
-        action(_stage);
+        action(_scenarioHost);
         if (World.Truth.ChangedAspects != Aspect.None) ObserveChanges();
         _isInsideRunInWorld = false;
         ScheduleWakeUp();
@@ -123,10 +123,10 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     }
 
     /// <summary>Runs a single event of the other world, so that the checkers see each state.</summary>
-    public void HandleEvent(in ScheduledEvent occurrence)
+    public void HandleEvent(in ScheduledEvent scheduledEvent)
     {
         // A wake-up carries its time in Number. Ignore one that an earlier wake-up has replaced.
-        if (occurrence.Number != _wakeUpTime) return;
+        if (scheduledEvent.Number != _wakeUpTime) return;
         _wakeUpTime = -1;
         _runNextEvent ??= _ => World.Simulation.Step(World.Simulation.Now);
         RunInWorld(_runNextEvent);
@@ -180,10 +180,10 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
             case OtherSiteAction.Cut:
                 return World.Witnesses.InjectFault(new WitnessFault(WitnessFaultKind.Cut));
             case OtherSiteAction.Crash:
-                foreach (var node in nodes) _stage.Injector.CutPower(node, "loses its power");
+                foreach (var node in nodes) _scenarioHost.Injector.CutPower(node, "loses its power");
                 return () =>
                 {
-                    foreach (var node in nodes) _stage.Injector.PowerOn(node);
+                    foreach (var node in nodes) _scenarioHost.Injector.PowerOn(node);
                 };
             default:
                 // Take the ticket by force: first revoke it from its holder, then grant it to this site.
@@ -196,14 +196,14 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     /// <summary>Repeats a ticket command until it is done or the attempts are used up.</summary>
     private void RepeatUntilDone(ChangeTicket request, int attemptsLeft, Action onDone)
     {
-        if (_stage.FindQuorateNode(World.Configuration.MemberNodes.Contains) is { } node)
-            _stage.Injector.SendRequest(node, request, OnAnswer);
+        if (_scenarioHost.FindQuorateNode(World.Configuration.MemberNodes.Contains) is { } node)
+            _scenarioHost.Injector.SendRequest(node, request, OnAnswer);
         else OnAnswer(answer: null);
 
         void OnAnswer(ClientAnswer? answer)
         {
             if (answer is OrderAnswered { Outcome: OperatorOutcome.Done } || attemptsLeft == 1) onDone();
-            else _stage.Schedule(RetryPause, () => RepeatUntilDone(request, attemptsLeft - 1, onDone));
+            else _scenarioHost.Schedule(RetryPause, () => RepeatUntilDone(request, attemptsLeft - 1, onDone));
         }
     }
 
@@ -221,10 +221,10 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
 
         public string? AwaitedSite => site._arbiters.FindAwaitedSite(ticket);
 
-        public Action Perform(OtherSiteAction act)
+        public Action Perform(OtherSiteAction action)
         {
             Action undo = () => { };
-            site.RunInWorld(_ => undo = site.PerformAction(act, ticket.Id));
+            site.RunInWorld(_ => undo = site.PerformAction(action, ticket.Id));
             return () => site.RunInWorld(_ => undo());
         }
     }

@@ -80,9 +80,9 @@ public sealed record RunResult(
     /// Returns what each node was waiting for and warning of, from the first snapshot at or after the given time. A
     /// snapshot is made when a liveness invariant fails.
     /// </summary>
-    public IEnumerable<string> DescribeWaits(TimeSpan at) => StandstillAt(at)?.FormatLines() ?? [];
+    public IEnumerable<string> DescribeWaits(TimeSpan at) => FindFirstStandstillFrom(at)?.FormatLines() ?? [];
 
-    internal Standstill? StandstillAt(TimeSpan at) => Standstills.FirstOrDefault(each => each.At >= at);
+    internal Standstill? FindFirstStandstillFrom(TimeSpan at) => Standstills.FirstOrDefault(each => each.At >= at);
 
     // A 'sometimes' claim that did not come true in this run may come true with another seed, so it is judged over all
     // runs of the scenario and not here.

@@ -84,7 +84,7 @@ internal sealed class ScenarioRun
     private long _nextEndCheck;
 
     // The claim deadline for which ScheduleDeadlineObservation last scheduled an observation; -1 for none.
-    private long _nextDeadline = -1;
+    private long _scheduledClaimDeadline = -1;
 
     // The time at which a failed run ends; -1 while nothing has failed.
     private long _endAfterFailure = -1;
@@ -143,7 +143,7 @@ internal sealed class ScenarioRun
     /// <summary>The run up to now; null unless <see cref="RunOptions.Record"/>.</summary>
     public Recording? Recording => _recorder?.BuildRecording(_world.Truth);
 
-    private bool AreStepsOver => _steps.AllDone && _workloads.AreOver && _commands.IsFinished;
+    private bool AreStepsOver => _steps.AllDone && _workloads.AreAllFinished && _commands.IsFinished;
 
     public RunResult Run(ulong seed)
     {
@@ -168,7 +168,7 @@ internal sealed class ScenarioRun
         var now = new TimeSpan(_world.Simulation.Now);
         if (now >= _limit && _steps.BlockingStep is { } step) _invariants.RecordUnfinishedStep(step);
         // Cut short: the scenario had nothing left to do, but the time limit came before the cluster had settled.
-        var isCutShort = now >= _limit && !_steps.HasActiveSteps && _workloads.AreOver && _commands.IsFinished;
+        var isCutShort = now >= _limit && !_steps.HasActiveSteps && _workloads.AreAllFinished && _commands.IsFinished;
         var invariants = _invariants.Results(isCutShort);
         var scenarioResults = _scenarioResults ?? FinishClaimsAndMeters(now);
         var result = new RunResult(
@@ -269,7 +269,7 @@ internal sealed class ScenarioRun
         // Let the checkers see the change.
         _statusWatcher.Check();
         _invariants.Look(changed);
-        _workloads.Check(changed);
+        _workloads.OnWorldChanged(changed);
         // Claims and meters stop observing once their results are final. An observer takes the place of the meters.
         if (_scenarioResults is null && IsInitialBootOver()) _claims.Observe(now, _facts);
         if (_options.Observer is { } observer) observer(_world, changed);
@@ -293,7 +293,7 @@ internal sealed class ScenarioRun
         if (_isInitialBootOver) return true;
         // Both counters are 1 while a machine boots for the first time.
         var isAnyNodeInFirstBoot =
-            _world.Nodes.Any(node => node is { IsBooting: true, PowerGeneration: 1, IncarnationCount: 1 });
+            _world.Nodes.Any(node => node is { IsBooting: true, PowerGeneration: 1, SimulatedIncarnation: 1 });
         _isInitialBootOver = !isAnyNodeInFirstBoot
             || _world.Truth.ChangedResources.Count > 0 || _world.Nodes.Any(node => _facts.FenceAttempts(node.Id) > 0);
         return _isInitialBootOver;
@@ -302,9 +302,9 @@ internal sealed class ScenarioRun
     // Some claims are decided by time alone, so schedule an observation at their deadline even if nothing else happens.
     private void ScheduleDeadlineObservation()
     {
-        if (_claims.NextDeadline is not { } deadline || deadline.Ticks == _nextDeadline) return;
-        _nextDeadline = deadline.Ticks;
-        var wait = Math.Max(0, _nextDeadline - _world.Simulation.Now);
+        if (_claims.NextDeadline is not { } deadline || deadline.Ticks == _scheduledClaimDeadline) return;
+        _scheduledClaimDeadline = deadline.Ticks;
+        var wait = Math.Max(0, _scheduledClaimDeadline - _world.Simulation.Now);
         _scheduler.After(wait, () => _world.Truth.ChangedAspects |= Aspect.Scenario);
     }
 
@@ -328,7 +328,7 @@ internal sealed class ScenarioRun
 
         if (now < _nextEndCheck || _epilogue is { IsPolling: true }) return false;
         _nextEndCheck = now + EndCheckInterval;
-        return RunEndCheck(now);
+        return CheckForEarlyEnd(now);
     }
 
     /// <summary>
@@ -344,7 +344,7 @@ internal sealed class ScenarioRun
     }
 
     /// <summary>Makes the periodic check of whether the run can end before its limit. Returns true if so.</summary>
-    private bool RunEndCheck(long now)
+    private bool CheckForEarlyEnd(long now)
     {
         if (_options.IsGivenUp()) return true;
         // A run with RunOptions.Observer never ends because it has settled. Only the callback IsGivenUp ends it early.

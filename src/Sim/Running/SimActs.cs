@@ -7,7 +7,8 @@ namespace Ocf.Sim;
 
 /// <summary>
 /// Injects a scenario's faults and operator commands into the simulated world. A "verb" is one kind of scenario step,
-/// such as killing a daemon or cutting the power. Each <c>Break</c> method returns the action that repairs the fault.
+/// such as killing a daemon or cutting the power. Each <c>InjectFault</c> method returns the action that repairs the
+/// fault.
 /// </summary>
 internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler scheduler) : IFaultInjector
 {
@@ -148,7 +149,7 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler sch
     public void SendCommand(OperatorAction action, NodeId node, int subject, TimeSpan lifetime = default)
     {
         // A scenario's reload stands for a setting that has changed outside the cluster file.
-        if (action == OperatorAction.Reload) world.Truth.OnParameterChanged(subject);
+        if (action == OperatorAction.Reload) world.Truth.OnExternalSettingChanged(subject);
         if (action == OperatorAction.Leave)
         {
             world.Operators.SendCommand(GetMachine(node), action, node, subject);
@@ -158,7 +159,7 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler sch
         // An enable or a disable is not sent for a group that the cluster file has removed, because an enable would
         // start something that no node can stop any more. An exemption permits this omission.
         var isGroupRemoved = _appliedFiles.CurrentlyRemovedGroup == subject;
-        if (CommandInDoubtExemption.ExcusesOmission(world.Facts, action, isGroupRemoved))
+        if (CommandInDoubtExemption.ExcusesSkippedCommand(world.Facts, action, isGroupRemoved))
         {
             var command =
                 CommandTimelineEntries.FormatCommand(new OperatorCommand(action, node, subject), world.Configuration);
@@ -172,7 +173,7 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler sch
     public void SendCommand(NodeId node, Message command) =>
         GetMachine(node).Schedule(delay: 0, NodeInput.Message, node.Index, command);
 
-    public void Upgrade(NodeId node) => GetMachine(node).Program.InstalledLevels = world.Options.UpgradedLevels;
+    public void Upgrade(NodeId node) => GetMachine(node).Installation.InstalledLevels = world.Options.UpgradedLevels;
 
     /// <summary>
     /// Sends a client's request to a node. If the request asks to fence or stop nodes, that is first recorded, so that
@@ -203,7 +204,7 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler sch
     /// </summary>
     public Action CopyCluster(ClusterCopyKind kind) => SimClusterCopy.Start(world, kind) + world.Sites?.StartCopy();
 
-    public int GetIncarnation(NodeId node) => GetMachine(node).IncarnationCount;
+    public int GetIncarnation(NodeId node) => GetMachine(node).SimulatedIncarnation;
 
     public bool IsHealthy(NodeId node) => GetMachine(node).IsHealthy;
 

@@ -15,7 +15,7 @@ namespace Ocf.Sim;
 /// <param name="grantExemption">
 /// Called with each action of the operator, because some invariants cannot hold after it.
 /// </param>
-internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<Verb> grantExemption)
+internal sealed class SimAdministrator(World world, IScenarioHost host, Action<Verb> grantExemption)
 {
     /// <summary>The operator gives up after this many rounds of reading the status and applying remedies.</summary>
     private const int MaxRounds = 12;
@@ -42,7 +42,7 @@ internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<
     private SimNode? StatusNode => world.Nodes
         .Where(node => node.HasManager && !node.IsFrozen && !Cluster.RemoteNodes.Contains(node.Id))
         .MaxBy(node => (
-            node.Stack?.Of<IManager>().IsCoordinator == true, stage.Facts.ViewOf(node.Id)?.Nodes.Count ?? 0,
+            node.Stack?.Of<IManager>().IsCoordinator == true, host.Facts.ViewOf(node.Id)?.Nodes.Count ?? 0,
             node.IsHealthy));
 
     /// <summary>
@@ -53,16 +53,16 @@ internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<
         if (StatusNode is not { Stack: { } stack } statusNode) return false;
         if (TryReplaceDivergedDisks(statusNode)) return true;
         var waits = StatusBuilder.ReadWaits(new HostFacts(stack, statusNode.Date, MachineFacts.Simulated));
-        var chosen = waits.Select(ChooseRemedy).OfType<Advice>().Distinct().ToList();
-        if (chosen is []) return false;
+        var chosenRemedies = waits.Select(ChooseRemedy).OfType<Advice>().Distinct().ToList();
+        if (chosenRemedies is []) return false;
         _rounds++;
         // A cluster-wide wait comes first, and is often the cause of the others. So if there is one, this round applies
         // only the first remedy.
         var hasClusterWideWait = waits[0].Subject == WaitSummary.ClusterSubject;
-        foreach (var advice in hasClusterWideWait ? chosen[..1] : chosen)
+        foreach (var advice in hasClusterWideWait ? chosenRemedies[..1] : chosenRemedies)
         {
             _attempts[advice] = _attempts.GetValueOrDefault(advice) + 1;
-            stage.Report("remedy", statusNode.Id, $"advises '{advice.Command}', and an operator follows");
+            host.Report("remedy", statusNode.Id, $"advises '{advice.Command}', and an operator follows");
             world.Truth.OnFaultChanged();
             ApplyRemedy(advice, statusNode.Id);
         }
@@ -82,7 +82,7 @@ internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<
         _nodesWithReplacedDisk |= divergedNodes;
         _rounds++;
         var names = Cluster.NamesOf(divergedNodes);
-        stage.Report("remedy", statusNode.Id, $"advises an empty data directory for {names}, and an operator follows");
+        host.Report("remedy", statusNode.Id, $"advises an empty data directory for {names}, and an operator follows");
         world.Truth.OnFaultChanged();
         RunVerb(new DiskFault(NodeSelector.Of(divergedNodes), DiskFaultKind.Replaced, SpanDistribution.Zero));
         return true;
@@ -104,7 +104,7 @@ internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<
 
     /// <summary>Whether the node's machine is off, or has booted without its daemon being up.</summary>
     private bool CanStart(NodeId node) =>
-        (!stage.Facts.IsUp(node) && stage.Injector.HasBooted(node)) || !stage.Facts.HasPower(node);
+        (!host.Facts.IsUp(node) && host.Injector.HasBooted(node)) || !host.Facts.HasPower(node);
 
     /// <summary>
     /// Whether the simulated operator can carry out the advice. It neither investigates (<c>Inquiry</c>) nor grants
@@ -124,21 +124,21 @@ internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<
         switch (advice.Kind)
         {
             case AdviceKind.Start:
-                Restart.PowerOnOrStart(stage, nodes.Lowest);
+                Restart.PowerOnOrStart(host, nodes.Lowest);
                 break;
             case AdviceKind.Fence:
                 RunVerb(new FenceByOperator(NodeSelector.Of(nodes)));
                 break;
             case AdviceKind.Confirm:
-                foreach (var node in nodes.Where(stage.Facts.HasPower))
-                    stage.Injector.CutPower(node, "is switched off by an operator");
+                foreach (var node in nodes.Where(host.Facts.HasPower))
+                    host.Injector.CutPower(node, "is switched off by an operator");
                 // This verb is not executed. It only tells the checkers what the next line does.
                 grantExemption(new FenceConfirm(NodeSelector.Of(nodes), ConfirmationBasis.PowerOff));
-                new OperatorFenceRequest(stage, nodes.Lowest, isConfirmation: true).Send(statusNode);
+                new OperatorFenceRequest(host, nodes.Lowest, isConfirmation: true).Send(statusNode);
                 break;
             case AdviceKind.Recover:
-                foreach (var node in nodes.Where(stage.Facts.HasPower))
-                    stage.Injector.CutPower(node, "is switched off by an operator");
+                foreach (var node in nodes.Where(host.Facts.HasPower))
+                    host.Injector.CutPower(node, "is switched off by an operator");
                 RunVerb(new Recover(NodeSelector.Of(NodeSet.Of(ChooseRecoveryNode(statusNode)))));
                 break;
             case AdviceKind.Arm:
@@ -165,7 +165,7 @@ internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<
     /// </summary>
     private NodeId ChooseRecoveryNode(NodeId statusNode)
     {
-        if (stage.Facts.ViewOf(statusNode) is not { } view || !view.Newcomers.Contains(statusNode)) return statusNode;
+        if (host.Facts.ViewOf(statusNode) is not { } view || !view.Newcomers.Contains(statusNode)) return statusNode;
         var establishedMembers = view.Nodes - view.Newcomers;
         return establishedMembers.IsEmpty ? statusNode : establishedMembers.Lowest;
     }
@@ -185,13 +185,13 @@ internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<
                 node.Agents.Faults.Repair(subject);
         if (!advice.StopByHand.IsEmpty)
             RunVerb(new ManualResourceAction(subject, NodeSelector.Of(advice.StopByHand), ManualAction.Stop));
-        stage.Injector.SendCommand(advice.Action, nodes.IsEmpty ? default : nodes.Lowest, subject);
+        host.Injector.SendCommand(advice.Action, nodes.IsEmpty ? default : nodes.Lowest, subject);
     }
 
     private void RunVerb(DirectVerb verb)
     {
         grantExemption(verb);
-        verb.Execute(stage);
+        verb.Execute(host);
     }
 
     private NodeSet FindNodes(Advice advice) =>

@@ -13,7 +13,7 @@ namespace Ocf.Sim;
 /// <remarks>
 /// The callback of each operation receives null on success, and otherwise the reason for the failure.
 /// </remarks>
-internal sealed class SimRecovery(World world, AppliedFiles applied, ActionScheduler scheduler) : IRecoveryCommands
+internal sealed class SimRecovery(World world, AppliedFiles appliedFiles, ActionScheduler scheduler) : IRecoveryCommands
 {
     private const string NoAnswer = "the node ended before it answered";
 
@@ -46,10 +46,10 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, ActionSched
 
             // Derive the new cluster file, in which the nodes that the plan names have no votes. Register the file, so
             // that the simulator and its checkers know it.
-            var runningFile = world.Nodes[node.Index].Program.File;
+            var runningFile = world.Nodes[node.Index].Installation.File;
             var file = world.FileRegistry.Add(
                 QuorumRecovery.WithoutVotes(runningFile, plan.Voteless), world.FileRegistry.RecipeOf(runningFile),
-                next => applied.AddRecovered(next, runningFile.Agreed.Number));
+                next => appliedFiles.AddRecovered(next, runningFile.Agreed.Number));
 
             // If a node that is now lost ran an earlier recovery, the new epoch must exceed the epoch of that recovery.
             // Normally it does, because the survivors compute the epoch from the date. If they have no date, the real
@@ -76,15 +76,15 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, ActionSched
         Invariant.That(_backup is not null);
         var (parts, file) = _backup.Value;
         var machine = world.Nodes[node.Index];
-        var restoration = new BackupRestorer(parts, machine.Date);
-        var refusal = file.Cluster.AllNodes.Contains(node) ? restoration.RefusalReason : "the backup has no such node";
+        var restorer = new BackupRestorer(parts, machine.Date);
+        var refusal = file.Cluster.AllNodes.Contains(node) ? restorer.RefusalReason : "the backup has no such node";
         if (refusal is null)
         {
-            machine.Disk.Preload(restoration.CreateRecords(node, file.Cluster));
+            machine.Disk.Preload(restorer.CreateRecords(node, file.Cluster));
             machine.Keys.InstallKeys(file.KeyFiles);
-            machine.Program.InstalledLevels = LevelRange.Ours;
-            machine.Program.File = file.Cluster with { Agreed = new AgreedText(restoration.Revision, file.Text) };
-            applied.AddRecovered(machine.Program.File, file.Cluster.Agreed.Number);
+            machine.Installation.InstalledLevels = LevelRange.Ours;
+            machine.Installation.File = file.Cluster with { Agreed = new AgreedText(restorer.Revision, file.Text) };
+            appliedFiles.AddRecovered(machine.Installation.File, file.Cluster.Agreed.Number);
         }
 
         onDone(refusal);

@@ -11,7 +11,7 @@ namespace Ocf.Sim;
 /// <param name="fail">Fails the run with the given reason.</param>
 /// <param name="stop">Ends the run.</param>
 internal sealed class SimStage(
-    World world, WorldFacts facts, ActionScheduler script, ActionLog actions, Action<Verb> grantExemption,
+    World world, WorldFacts facts, ActionScheduler scheduler, ActionLog actionLog, Action<Verb> grantExemption,
     Action<string> fail,
     Action stop) : IScenarioHost
 {
@@ -21,7 +21,7 @@ internal sealed class SimStage(
 
     public IFacts Facts => facts;
 
-    public IFaultInjector Injector { get; } = new SimActs(world, facts, script);
+    public IFaultInjector Injector { get; } = new SimActs(world, facts, scheduler);
 
     public IChoices Choices => world.Choices;
 
@@ -33,9 +33,9 @@ internal sealed class SimStage(
     /// <summary>Whether that invariant has failed so far.</summary>
     public Func<Promise, bool> HasInvariantFailed { get; init; } = _ => false;
 
-    public void Schedule(TimeSpan delay, Action action) => script.After(delay.Ticks, action);
+    public void Schedule(TimeSpan delay, Action action) => scheduler.After(delay.Ticks, action);
 
-    public void RunWhen(Func<bool> condition, Action action) => script.When(condition, action);
+    public void RunWhen(Func<bool> condition, Action action) => scheduler.When(condition, action);
 
     public void Report(NodeId? node, Happening timelineEvent) => world.Report(node, timelineEvent);
 
@@ -56,7 +56,7 @@ internal sealed class SimStage(
     {
         if (!resolvedVerb.AffectsNoNode) world.CoverageCounter.Coverage.CountFault(resolvedVerb.Verb);
         foreach (var action in resolvedVerb.Actions)
-            actions.Add(new Deed(Now, action, resolvedVerb.For, resolvedVerb.Step));
+            actionLog.Add(new Deed(Now, action, resolvedVerb.For, resolvedVerb.Step));
         if (!resolvedVerb.AffectsNoNode)
         {
             world.Truth.OnFaultChanged();

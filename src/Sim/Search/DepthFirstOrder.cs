@@ -12,8 +12,8 @@ namespace Ocf.Sim;
 /// would begin such an order. No state is skipped, so a check made in every state still covers all reachable states.
 /// </para>
 /// </summary>
-/// <param name="reduce">False tries every order, to measure what the reduction saves.</param>
-internal sealed class DepthFirstOrder(bool reduce) : IDeliveryOrder
+/// <param name="useSleepSets">False tries every order, to measure what the reduction saves.</param>
+internal sealed class DepthFirstOrder(bool useSleepSets) : IDeliveryOrder
 {
     /// <summary>
     /// The value of <c>_depth</c> once <see cref="Window"/> is over. It matches no choice point of the path, so nothing
@@ -59,11 +59,11 @@ internal sealed class DepthFirstOrder(bool reduce) : IDeliveryOrder
     public bool MoveToNextOrder()
     {
         _depth = 0;
-        while (_path.Count > 0 && !_path[^1].MoveToNextOrder(reduce)) _path.RemoveAt(_path.Count - 1);
+        while (_path.Count > 0 && !_path[^1].MoveToNextOrder(useSleepSets)) _path.RemoveAt(_path.Count - 1);
         return _path.Count > 0;
     }
 
-    private List<DueInput> GetSleepSet() => reduce && _depth > 0 ? _path[_depth - 1].GetNextSleepSet() : [];
+    private List<DueInput> GetSleepSet() => useSleepSets && _depth > 0 ? _path[_depth - 1].GetNextSleepSet() : [];
 
     /// <summary>A choice point: a state in which inputs are due, and which of them have been tried.</summary>
     private sealed class ChoicePoint
@@ -93,12 +93,12 @@ internal sealed class DepthFirstOrder(bool reduce) : IDeliveryOrder
         public void RecordShared(bool shared) => _touchedSharedState = shared;
 
         /// <summary>Chooses the next input that has not been tried here. Returns false if there is none.</summary>
-        public bool MoveToNextOrder(bool reduce)
+        public bool MoveToNextOrder(bool useSleepSets)
         {
             if (IsExhausted) return false;
             _tried[ChosenIndex] = true;
             // An input that touched shared state never sleeps, because it is dependent on every other.
-            if (reduce && !_touchedSharedState) _sleepSet.Add(Due[ChosenIndex]);
+            if (useSleepSets && !_touchedSharedState) _sleepSet.Add(Due[ChosenIndex]);
             _touchedSharedState = true;
             ChosenIndex = _tried.IndexOf(false);
             return !IsExhausted;

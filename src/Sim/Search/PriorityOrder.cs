@@ -7,9 +7,9 @@ namespace Ocf.Sim;
 /// others, ASPLOS 2010).
 /// </summary>
 /// <remarks>
-/// A "lane" is a source of inputs: one link, or one kind of a node's local inputs. Each lane gets a random priority, and
-/// the input whose lane has the highest priority is delivered first. At <c>depth - 1</c> randomly chosen moments, the
-/// "change points", the priority of the lane that would go next drops below all others. Suppose that a bug needs
+/// A "lane" is a source of inputs: one link, or one kind of a node's local inputs. Each lane gets a random priority,
+/// and the input whose lane has the highest priority is delivered first. At <c>depth - 1</c> randomly chosen moments,
+/// the "change points", the priority of the lane that would go next drops below all others. Suppose that a bug needs
 /// <c>depth</c> inputs in a particular order, in a run of k choices over n lanes. The run then finds the bug with a
 /// probability of at least 1 / (n k^(depth - 1)).
 /// </remarks>
@@ -43,11 +43,11 @@ internal sealed class PriorityOrder : IDeliveryOrder
         return IndexOfHighestPriority(due);
     }
 
-    private int IndexOfHighestPriority(IReadOnlyList<DueInput> due)
+    private int IndexOfHighestPriority(IReadOnlyList<DueInput> dueInputs)
     {
         var best = 0;
-        for (var i = 1; i < due.Count; i++)
-            if (GetOrDrawPriority(due[i].Lane) > GetOrDrawPriority(due[best].Lane))
+        for (var i = 1; i < dueInputs.Count; i++)
+            if (GetOrDrawPriority(dueInputs[i].Lane) > GetOrDrawPriority(dueInputs[best].Lane))
                 best = i;
         return best;
     }

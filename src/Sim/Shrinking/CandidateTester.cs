@@ -82,15 +82,15 @@ internal sealed class CandidateTester(
     /// <summary>Runs the parsed file with one seed, and keeps it as the smallest if the failure occurs.</summary>
     private bool AcceptIfReproduces(YamlMapping file, Scenario scenario, ulong seed, RunOptions runOptions)
     {
-        var found = SearchRunner.FindFirstRun(search.For(scenario), scenario, seed, runOptions, run =>
+        var failingRun = SearchRunner.FindFirstRun(search.For(scenario), scenario, seed, runOptions, run =>
         {
             RunCount++;
             return failure.IsIn(run);
         });
-        if (found is null) return false;
+        if (failingRun is null) return false;
         SmallestFile = file;
         Seed = seed;
-        FailingRun = found;
+        FailingRun = failingRun;
         _verbs = scenario.Testbed.Verbs;
         budget.Progress?.Invoke(new ShrinkProgress(RunCount, scenario.Steps.Count));
         return true;

@@ -12,23 +12,24 @@ internal static class DurationPass
         TimeSpan.FromSeconds(20), TimeSpan.FromSeconds(30), TimeSpan.FromMinutes(1), TimeSpan.FromMinutes(2),
     ];
 
-    public static void Run(CandidateTester trials)
+    public static void Run(CandidateTester tester)
     {
-        for (var index = 0; !trials.IsBudgetExhausted; index++)
+        for (var index = 0; !tester.IsBudgetExhausted; index++)
         {
-            var places = YamlTreeEditor.ListLocations(trials.SmallestFile);
-            if (index >= places.Count) return;
-            var place = places[index];
+            var locations = YamlTreeEditor.ListLocations(tester.SmallestFile);
+            if (index >= locations.Count) return;
+            var location = locations[index];
             // Shorten only durations in these three sections, and leave the times at which steps begin.
-            if (place.Keys[0] is not ("steps" or "network" or "cluster") || place.Key == "at") continue;
+            if (location.Keys[0] is not ("steps" or "network" or "cluster") || location.Key == "at") continue;
             // Skip the mean gap, because a shorter one means more faults.
-            if (place.Key == "mean-gap") continue;
-            if (place.Node is not YamlScalar { IsPlain: true } scalar) continue;
+            if (location.Key == "mean-gap") continue;
+            if (location.Node is not YamlScalar { IsPlain: true } scalar) continue;
             // The parser returns an error text if the value is not a duration.
-            if (DistributionText.Read(scalar.Value, out var span) is not null) continue;
-            foreach (var simpler in GetSimplerDurations(span))
-                if (trials.TryCandidate(
-                    YamlTreeEditor.Replace(trials.SmallestFile, place, MappingBuilder.Word(TimeText.Write(simpler)))))
+            if (DistributionText.Read(scalar.Value, out var distribution) is not null) continue;
+            foreach (var simpler in GetSimplerDurations(distribution))
+                if (tester.TryCandidate(
+                    YamlTreeEditor.Replace(
+                        tester.SmallestFile, location, MappingBuilder.CreateScalar(TimeText.Write(simpler)))))
                     break;
         }
     }
@@ -37,14 +38,14 @@ internal static class DurationPass
     /// Yields candidates in order of preference: shorter round durations, the duration rounded, and a random duration
     /// made fixed. <c>First</c> is the value of a fixed duration, or the first parameter of a random one.
     /// </summary>
-    private static IEnumerable<TimeSpan> GetSimplerDurations(SpanDistribution span)
+    private static IEnumerable<TimeSpan> GetSimplerDurations(SpanDistribution distribution)
     {
         foreach (var duration in RoundDurations)
-            if (duration < span.First || (duration == span.First && !span.IsFixed))
+            if (duration < distribution.First || (duration == distribution.First && !distribution.IsFixed))
                 yield return duration;
         foreach (var unit in RoundDurations.Reverse())
-            if (TimeRounding.Round(span.First, unit) is { Ticks: > 0 } rounded && rounded != span.First)
+            if (TimeRounding.Round(distribution.First, unit) is { Ticks: > 0 } rounded && rounded != distribution.First)
                 yield return rounded;
-        if (!span.IsFixed) yield return span.First;
+        if (!distribution.IsFixed) yield return distribution.First;
     }
 }

@@ -8,25 +8,25 @@ namespace Ocf.Sim;
 /// </summary>
 internal static class EntityRemovalPass
 {
-    public static void Run(CandidateTester trials)
+    public static void Run(CandidateTester tester)
     {
-        foreach (var name in ListEntityNames(trials.SmallestFile, "cluster")
-            .Union(ListEntityNames(trials.SmallestFile, "other-cluster")).Reverse())
+        foreach (var name in ListEntityNames(tester.SmallestFile, "cluster")
+            .Union(ListEntityNames(tester.SmallestFile, "other-cluster")).Reverse())
         {
-            if (trials.IsBudgetExhausted) return;
-            trials.TryCandidate(NameRemover.Remove(trials.SmallestFile, name), otherSeedsToo: true);
+            if (tester.IsBudgetExhausted) return;
+            tester.TryCandidate(NameRemover.Remove(tester.SmallestFile, name), otherSeedsToo: true);
         }
     }
 
-    private static IEnumerable<string> ListEntityNames(YamlMapping file, string key)
+    private static IEnumerable<string> ListEntityNames(YamlMapping file, string clusterKey)
     {
-        if (file.Find(key) is not YamlMapping cluster) yield break;
-        foreach (var place in YamlTreeEditor.ListLocations(cluster))
+        if (file.Find(clusterKey) is not YamlMapping cluster) yield break;
+        foreach (var location in YamlTreeEditor.ListLocations(cluster))
         {
             // Resources and devices have an id. Nodes are given as plain names, or as a mapping by name.
-            if (place is { Key: "id", Node: YamlScalar id }) yield return id.Value;
-            if (place is { Key: "nodes", Node: YamlScalar node }) yield return node.Value;
-            if (place is { Key: "nodes", Node: YamlMapping byName })
+            if (location is { Key: "id", Node: YamlScalar id }) yield return id.Value;
+            if (location is { Key: "nodes", Node: YamlScalar node }) yield return node.Value;
+            if (location is { Key: "nodes", Node: YamlMapping byName })
                 foreach (var entry in byName.Entries)
                     yield return entry.Key.Value;
         }

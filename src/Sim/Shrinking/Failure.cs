@@ -32,14 +32,16 @@ public sealed record Failure(
     internal static IEnumerable<Failure> FindAll(RunResult run)
     {
         if (run.Verdict != Verdict.Failed) return [];
-        var names = Sim.Symptom.CollectNames(run.Files);
-        var all = run.Bug == ""
+        var namesToBlankOut = Sim.Symptom.CollectNames(run.Files);
+        var failures = run.Bug == ""
             ? FindViolations(run).OrderBy(failure => failure.At).ToArray()
             : [new Failure(
                 BugId, FailureKind.Safety, Promise: null, Claim: null, run.VirtualTime, run.Bug.Split('\n')[0])];
-        return all.Select(
+        return failures.Select(
             each =>
-                each.Claim is null ? each with { Symptom = Sim.Symptom.FromMessage(each.Explanation, names) } : each);
+                each.Claim is null
+                    ? each with { Symptom = Sim.Symptom.FromMessage(each.Explanation, namesToBlankOut) }
+                    : each);
     }
 
     private static IEnumerable<Failure> FindViolations(RunResult run)

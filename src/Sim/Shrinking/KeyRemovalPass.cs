@@ -9,31 +9,33 @@ namespace Ocf.Sim;
 /// </summary>
 internal static class KeyRemovalPass
 {
-    public static void Run(CandidateTester trials) => Remove(trials, IsRemovable, otherSeedsToo: true);
+    public static void Run(CandidateTester tester) => RemoveMatching(tester, IsRemovable, triesOtherSeeds: true);
 
     /// <summary>
     /// Removes the <c>workload</c> section or its direct entries. Clients cause most events of a run, so every later
     /// trial is quicker without them.
     /// </summary>
-    public static void RemoveWorkloads(CandidateTester trials) =>
-        Remove(trials, place => place is { Keys: ["workload", ..], Path.Count: <= 2 }, otherSeedsToo: false);
+    public static void RemoveWorkloads(CandidateTester tester) =>
+        RemoveMatching(
+            tester, location => location is { Keys: ["workload", ..], Path.Count: <= 2 }, triesOtherSeeds: false);
 
     /// <summary>
-    /// Tries to remove each matching location. With <paramref name="otherSeedsToo"/>, a smaller file also counts if it
-    /// fails only with another seed, unless the removal is within <c>steps</c>.
+    /// Tries to remove each matching location. With <paramref name="triesOtherSeeds"/>, a smaller file also counts if
+    /// it fails only with another seed, unless the removal is within <c>steps</c>.
     /// </summary>
-    private static void Remove(CandidateTester trials, Predicate<YamlLocation> isRemovable, bool otherSeedsToo)
+    private static void RemoveMatching(
+        CandidateTester tester, Predicate<YamlLocation> isRemovable, bool triesOtherSeeds)
     {
-        for (var index = 0; !trials.IsBudgetExhausted;)
+        for (var index = 0; !tester.IsBudgetExhausted;)
         {
-            var places = YamlTreeEditor.ListLocations(trials.SmallestFile);
-            if (index >= places.Count) return;
-            var place = places[index];
+            var locations = YamlTreeEditor.ListLocations(tester.SmallestFile);
+            if (index >= locations.Count) return;
+            var location = locations[index];
             var wasRemoved = false;
-            if (isRemovable(place))
+            if (isRemovable(location))
             {
-                var candidate = YamlTreeEditor.Replace(trials.SmallestFile, place, replacement: null);
-                wasRemoved = trials.TryCandidate(candidate, otherSeedsToo && place.Keys[0] != "steps");
+                var candidate = YamlTreeEditor.Replace(tester.SmallestFile, location, replacement: null);
+                wasRemoved = tester.TryCandidate(candidate, triesOtherSeeds && location.Keys[0] != "steps");
             }
 
             // After a removal, the next location has moved to the same index.
@@ -45,7 +47,7 @@ internal static class KeyRemovalPass
     /// Whether a location may be removed. Three top-level sections may go entirely. <c>cluster</c> and <c>steps</c> may
     /// lose only their contents.
     /// </summary>
-    private static bool IsRemovable(YamlLocation place) =>
-        place.Keys[0] is "network" or "workload" or "other-cluster"
-        || (place.Keys.Count > 1 && place.Keys[0] is "cluster" or "steps");
+    private static bool IsRemovable(YamlLocation location) =>
+        location.Keys[0] is "network" or "workload" or "other-cluster"
+        || (location.Keys.Count > 1 && location.Keys[0] is "cluster" or "steps");
 }

@@ -98,12 +98,12 @@ internal static class ScenarioExpander
     /// L1 (everything runs again after the last fault) is checked only once all steps are done. A swarm counts as done
     /// without waiting for its restarts and faults to end, but a separate step does wait.
     /// </summary>
-    private static Step MakeStepFinish(Step step, TimeSpan limit) => step.Verb switch
+    private static Step MakeStepFinish(Step step, TimeSpan runTimeLimit) => step.Verb switch
     {
         // Limit how long a restart waits for its node to rejoin.
         Restart restart => step with { Verb = restart with { JoinTimeout = JoinTimeout } },
         // A step without a duration, or with a duration shorter than the run's time limit, finishes as it is.
-        _ when step.For is null || step.For.First < limit => step,
+        _ when step.For is null || step.For.First < runTimeLimit => step,
         // The remaining steps would outlast the run, so they lose their duration. A pause must have a duration, so it
         // becomes a kill of the daemon, which looks the same to the peers.
         Pause pause => step with { Verb = new Kill(pause.Nodes, DownFor: null, KilledProcess.Daemon), For = null },

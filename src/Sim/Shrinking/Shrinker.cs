@@ -136,7 +136,7 @@ public static class Shrinker
 
     private static ShrinkResult BuildResult(CandidateTester tester, Scenario scenario, ulong seed, RunResult failedRun)
     {
-        var file = tester.SmallestFile.With("seeds", MappingBuilder.Word($"{tester.Seed}"));
+        var file = tester.SmallestFile.With("seeds", MappingBuilder.CreateScalar($"{tester.Seed}"));
         var text = YamlWriter.Write(file);
         var shrunk = ScenarioReader.Read(text, scenario.FileName, scenario.ReadWith).Value;
         if (shrunk is null || tester.FailingRun is not { } run)

@@ -8,17 +8,17 @@ namespace Ocf.Sim;
 /// </summary>
 internal static class StepRemovalPass
 {
-    public static void Run(CandidateTester trials)
+    public static void Run(CandidateTester tester)
     {
-        var chunkSize = Math.Max(1, GetSteps(trials).Count / 2);
-        while (!trials.IsBudgetExhausted)
+        var chunkSize = Math.Max(1, GetSteps(tester).Count / 2);
+        while (!tester.IsBudgetExhausted)
         {
             var anyRemoved = false;
-            for (var from = 0; from < GetSteps(trials).Count;)
+            for (var start = 0; start < GetSteps(tester).Count;)
             {
                 // After a removal the next chunk has moved up to this position, so the position stays.
-                if (TryRemove(trials, from, chunkSize)) anyRemoved = true;
-                else from += chunkSize;
+                if (TryRemove(tester, start, chunkSize)) anyRemoved = true;
+                else start += chunkSize;
             }
 
             if (chunkSize == 1 && !anyRemoved) return;
@@ -27,13 +27,13 @@ internal static class StepRemovalPass
     }
 
     /// <summary>Tries the scenario without these steps, and keeps that smaller scenario if it still fails.</summary>
-    private static bool TryRemove(CandidateTester trials, int from, int count)
+    private static bool TryRemove(CandidateTester tester, int start, int count)
     {
-        var steps = GetSteps(trials);
-        YamlNode[] rest = [.. steps.Take(from), .. steps.Skip(from + count)];
-        return trials.TryCandidate(trials.SmallestFile.With("steps", new YamlSequence(Place: default, rest)));
+        var steps = GetSteps(tester);
+        YamlNode[] rest = [.. steps.Take(start), .. steps.Skip(start + count)];
+        return tester.TryCandidate(tester.SmallestFile.With("steps", new YamlSequence(Place: default, rest)));
     }
 
-    private static IReadOnlyList<YamlNode> GetSteps(CandidateTester trials) =>
-        (trials.SmallestFile.Find("steps") as YamlSequence)?.Items ?? [];
+    private static IReadOnlyList<YamlNode> GetSteps(CandidateTester tester) =>
+        (tester.SmallestFile.Find("steps") as YamlSequence)?.Items ?? [];
 }

@@ -23,46 +23,46 @@ internal static class StepTimePass
     /// <summary>
     /// Offers simpler scenario files to the tester, which keeps a candidate as <c>SmallestFile</c> if it still fails.
     /// </summary>
-    public static void Run(CandidateTester trials)
+    public static void Run(CandidateTester tester)
     {
-        var count = ListStepTimes(trials.SmallestFile).Count;
+        var count = ListStepTimes(tester.SmallestFile).Count;
         // First round all times together, then shorten each gap, and then round each time alone.
         foreach (var unit in RoundingUnits)
-            if (trials.TryCandidate(MapStepTimes(trials.SmallestFile, (_, time) => TimeRounding.Round(time, unit))))
+            if (tester.TryCandidate(MapStepTimes(tester.SmallestFile, (_, time) => TimeRounding.Round(time, unit))))
                 break;
-        for (var i = 0; i < count; i++) ShortenGap(trials, i);
+        for (var i = 0; i < count; i++) ShortenGap(tester, i);
         for (var i = 0; i < count; i++)
         {
             var stepIndex = i;
             foreach (var unit in RoundingUnits)
             {
                 var candidate = MapStepTimes(
-                    trials.SmallestFile, (j, time) => j == stepIndex ? TimeRounding.Round(time, unit) : time);
-                if (trials.TryCandidate(candidate)) break;
+                    tester.SmallestFile, (j, time) => j == stepIndex ? TimeRounding.Round(time, unit) : time);
+                if (tester.TryCandidate(candidate)) break;
             }
         }
     }
 
     /// <summary>Tries to shorten the gap between a step and the previous one, or the start of the run.</summary>
-    private static void ShortenGap(CandidateTester trials, int index)
+    private static void ShortenGap(CandidateTester tester, int index)
     {
-        var times = ListStepTimes(trials.SmallestFile);
+        var times = ListStepTimes(tester.SmallestFile);
         var before = index == 0 ? TimeSpan.Zero : times[index - 1];
         var gap = times[index] - before;
         foreach (var shorter in CandidateGaps)
         {
             if (shorter >= gap) return;
             // Move this step and all later ones earlier by the same amount.
-            var candidate = MapStepTimes(trials.SmallestFile, (j, time) => j < index ? time : time - gap + shorter);
-            if (trials.TryCandidate(candidate)) return;
+            var candidate = MapStepTimes(tester.SmallestFile, (j, time) => j < index ? time : time - gap + shorter);
+            if (tester.TryCandidate(candidate)) return;
         }
     }
 
     private static List<TimeSpan> ListStepTimes(YamlMapping file)
     {
         var times = new List<TimeSpan>();
-        foreach (var place in YamlTreeEditor.ListLocations(file))
-            if (ReadStepTime(place) is { } time)
+        foreach (var location in YamlTreeEditor.ListLocations(file))
+            if (ReadStepTime(location) is { } time)
                 times.Add(time);
         return times;
     }
@@ -71,20 +71,20 @@ internal static class StepTimePass
     private static YamlMapping MapStepTimes(YamlMapping file, Func<int, TimeSpan, TimeSpan> getNewTime)
     {
         var index = 0;
-        foreach (var place in YamlTreeEditor.ListLocations(file))
+        foreach (var location in YamlTreeEditor.ListLocations(file))
         {
-            if (ReadStepTime(place) is not { } time) continue;
+            if (ReadStepTime(location) is not { } time) continue;
             var newTime = getNewTime(index, time);
             index++;
-            file = YamlTreeEditor.Replace(file, place, MappingBuilder.Word(TimeText.Write(newTime)));
+            file = YamlTreeEditor.Replace(file, location, MappingBuilder.CreateScalar(TimeText.Write(newTime)));
         }
 
         return file;
     }
 
-    private static TimeSpan? ReadStepTime(YamlLocation place)
+    private static TimeSpan? ReadStepTime(YamlLocation location)
     {
-        if (place is not { Keys: ["steps", .., "at"], Node: YamlScalar scalar }) return null;
+        if (location is not { Keys: ["steps", .., "at"], Node: YamlScalar scalar }) return null;
         // The parser returns an error text, or null on success.
         return TimeText.Read(scalar.Value, out var time) is null ? time : null;
     }

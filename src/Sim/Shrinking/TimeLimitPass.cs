@@ -11,6 +11,6 @@ internal static class TimeLimitPass
     {
         if (trials.FailingRun is not { } run) return;
         var limit = TimeRounding.RoundUp(run.VirtualTime, RoundingUnit);
-        trials.TryCandidate(trials.SmallestFile.With("limit", MappingBuilder.Word(TimeText.Write(limit))));
+        trials.TryCandidate(trials.SmallestFile.With("limit", MappingBuilder.CreateScalar(TimeText.Write(limit))));
     }
 }

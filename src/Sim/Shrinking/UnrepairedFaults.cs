@@ -13,12 +13,12 @@ internal static class UnrepairedFaults
     private static readonly string[] DurationKeys = ["for", "down-for", "count"];
 
     /// <summary>
-    /// Returns whether the shrunk scenario <paramref name="file"/> leaves more faults unrepaired than the scenario
-    /// <paramref name="before"/>, from which it was made.
+    /// Returns whether the shrunk scenario <paramref name="shrunk"/> leaves more faults unrepaired than the scenario
+    /// <paramref name="original"/>, from which it was made.
     /// </summary>
     /// <param name="verbs">The verbs of the scenario, including those of plug-ins.</param>
-    public static bool HasMoreThan(YamlMapping file, YamlMapping before, VerbList verbs) =>
-        CountUnrepaired(file, verbs) > CountUnrepaired(before, verbs);
+    public static bool HasMoreThan(YamlMapping shrunk, YamlMapping original, VerbList verbs) =>
+        CountUnrepaired(shrunk, verbs) > CountUnrepaired(original, verbs);
 
     private static int CountUnrepaired(YamlMapping file, VerbList verbs)
     {

@@ -22,25 +22,25 @@ internal static class YamlTreeEditor
     /// </summary>
     public static IReadOnlyList<YamlLocation> ListLocations(YamlMapping root)
     {
-        var places = new List<YamlLocation> { new(Path: [], Keys: [], root) };
-        for (var next = 0; next < places.Count; next++)
+        var locations = new List<YamlLocation> { new(Path: [], Keys: [], root) };
+        for (var next = 0; next < locations.Count; next++)
         {
-            var place = places[next];
-            if (place.Node is YamlMapping mapping)
+            var location = locations[next];
+            if (location.Node is YamlMapping mapping)
                 for (var i = 0; i < mapping.Entries.Count; i++)
-                    places.Add(place.CreateChild(i, mapping.Entries[i].Key.Value, mapping.Entries[i].Value));
-            else if (place.Node is YamlSequence list)
+                    locations.Add(location.CreateChild(i, mapping.Entries[i].Key.Value, mapping.Entries[i].Value));
+            else if (location.Node is YamlSequence list)
                 for (var i = 0; i < list.Items.Count; i++)
-                    places.Add(place.CreateChild(i, place.Key, list.Items[i]));
+                    locations.Add(location.CreateChild(i, location.Key, list.Items[i]));
         }
 
-        places.RemoveAt(0);
-        return places;
+        locations.RemoveAt(0);
+        return locations;
     }
 
     /// <summary>Returns the file with one node replaced. A null replacement removes the node.</summary>
-    public static YamlMapping Replace(YamlMapping root, YamlLocation place, YamlNode? replacement) =>
-        (YamlMapping)Replace(root, place.Path, depth: 0, replacement);
+    public static YamlMapping Replace(YamlMapping root, YamlLocation location, YamlNode? replacement) =>
+        (YamlMapping)Replace(root, location.Path, depth: 0, replacement);
 
     private static YamlNode Replace(YamlNode node, IReadOnlyList<int> path, int depth, YamlNode? replacement)
     {

@@ -17,9 +17,9 @@ internal sealed class ActionScheduler(Simulation simulation) : IWorldPart
         else _watches.Add(new Watch(condition, then));
     }
 
-    public void HandleEvent(in ScheduledEvent occurrence)
+    public void HandleEvent(in ScheduledEvent scheduledEvent)
     {
-        if (occurrence.Content is Action action) action();
+        if (scheduledEvent.Content is Action action) action();
     }
 
     public void RunReadyActions()

@@ -47,10 +47,10 @@ internal sealed class EventQueue
 
     /// <summary>Schedules an event.</summary>
     /// <param name="cause">The number of the event that has scheduled this one.</param>
-    public void Push(long time, in ScheduledEvent occurrence, long cause = 0)
+    public void Push(long time, in ScheduledEvent scheduledEvent, long cause = 0)
     {
         var slot = _freeCount > 0 ? _freeSlots[--_freeCount] : AllocateSlot();
-        _slab[slot] = occurrence;
+        _slab[slot] = scheduledEvent;
         _causes[slot] = cause;
         var key = new EventKey(time, _sequence++, slot);
         if (_frontCount == 0 || key.IsBefore(_front[0])) InsertIntoFront(key);

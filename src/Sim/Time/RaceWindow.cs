@@ -13,25 +13,25 @@ namespace Ocf.Sim;
 internal sealed class RaceWindow(TimeSpan? from, TimeSpan? span)
 {
     // In ticks. Each is null while it is not known, and comparing a time with null gives false.
-    private long? _from = from?.Ticks;
-    private long? _until = (from + span)?.Ticks;
+    private long? _startTicks = from?.Ticks;
+    private long? _endTicks = (from + span)?.Ticks;
 
     /// <summary>
     /// The number of moments in this run at which the search had more than one choice.
     /// </summary>
     public int ChoicePoints { get; private set; }
 
-    public bool HasBegun(long now) => now >= _from;
+    public bool HasBegun(long now) => now >= _startTicks;
 
-    public bool IsOver(long now) => now >= _until;
+    public bool IsOver(long now) => now >= _endTicks;
 
-    public void OnFault(long now) => _from ??= now;
+    public void OnFault(long now) => _startTicks ??= now;
 
     public void OnChoice() => ChoicePoints++;
 
     public void OnRace(long now)
     {
-        _until ??= now + span?.Ticks;
+        _endTicks ??= now + span?.Ticks;
         OnChoice();
     }
 }

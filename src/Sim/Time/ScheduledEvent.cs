@@ -11,7 +11,7 @@ internal interface IWorldPart
     /// <summary>Whether this part is a node, whose inputs may be reordered (<see cref="Reordering"/>).</summary>
     bool IsNode => false;
 
-    void HandleEvent(in ScheduledEvent occurrence);
+    void HandleEvent(in ScheduledEvent scheduledEvent);
 }
 
 /// <summary>

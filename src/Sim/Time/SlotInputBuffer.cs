@@ -17,7 +17,7 @@ internal sealed class SlotInputBuffer(long slotTicks, IDeliveryOrder order)
 
     // The waiting inputs that may be delivered next.
     private readonly List<DueInput> _candidates = [];
-    private long _lastId;
+    private long _nextInputId;
 
     // Whether an event that no single node owns has been scheduled since the last choice. Such an event belongs to a
     // part of the simulated world that the nodes share.
@@ -29,19 +29,19 @@ internal sealed class SlotInputBuffer(long slotTicks, IDeliveryOrder order)
     /// Returns the time at which an event is delivered: the end of its slot if it is for a node, and else its due time.
     /// Also notes whether the event touches shared state.
     /// </summary>
-    public long GetDeliveryTime(long time, in ScheduledEvent occurrence)
+    public long GetDeliveryTime(long time, in ScheduledEvent scheduledEvent)
     {
-        _touchedSharedState |= occurrence.Part.Owner is null;
-        if (!occurrence.Part.IsNode) return time;
+        _touchedSharedState |= scheduledEvent.Part.Owner is null;
+        if (!scheduledEvent.Part.IsNode) return time;
         var offsetInSlot = time % slotTicks;
         return offsetInSlot == 0 ? time : time + slotTicks - offsetInSlot;
     }
 
-    public void Add(in ScheduledEvent occurrence, long cause)
+    public void Add(in ScheduledEvent scheduledEvent, long cause)
     {
-        _events.Add(occurrence);
+        _events.Add(scheduledEvent);
         _causes.Add(cause);
-        _inputs.Add(DescribeInput(occurrence, _lastId++));
+        _inputs.Add(DescribeInput(scheduledEvent, _nextInputId++));
     }
 
     /// <summary>Lets the delivery order choose a candidate, and removes and returns the chosen input.</summary>
@@ -53,10 +53,10 @@ internal sealed class SlotInputBuffer(long slotTicks, IDeliveryOrder order)
         var index = 0;
         while (_inputs[index].Id != _candidates[chosen].Id) index++;
         _touchedSharedState = false;
-        var occurrence = _events[index];
+        var scheduledEvent = _events[index];
         cause = _causes[index];
         RemoveAt(index);
-        return occurrence;
+        return scheduledEvent;
     }
 
     public List<ScheduledEvent> Remove(Predicate<ScheduledEvent> matches)
@@ -101,17 +101,17 @@ internal sealed class SlotInputBuffer(long slotTicks, IDeliveryOrder order)
         }
     }
 
-    private static DueInput DescribeInput(in ScheduledEvent occurrence, long id)
+    private static DueInput DescribeInput(in ScheduledEvent scheduledEvent, long id)
     {
         const int localSender = 0xff;
-        var node = occurrence.Part.Owner is { } owner ? owner.Index : -1;
+        var node = scheduledEvent.Part.Owner is { } owner ? owner.Index : -1;
         // An event's Code is the kind of input. The Number of a message is the index of its sender.
-        var from = occurrence.Code == NodeInput.Message ? (int)occurrence.Number : localSender;
-        var lane = node << 16 | occurrence.Code << 8 | from;
+        var from = scheduledEvent.Code == NodeInput.Message ? (int)scheduledEvent.Number : localSender;
+        var lane = node << 16 | scheduledEvent.Code << 8 | from;
         return new DueInput(id, node, lane)
         {
-            IsRoutine = occurrence.Code == NodeInput.Timer
-                || occurrence.Content is Heartbeat or NetworkBeat or KeepAlive or SizeProbe,
+            IsRoutine = scheduledEvent.Code == NodeInput.Timer
+                || scheduledEvent.Content is Heartbeat or NetworkBeat or KeepAlive or SizeProbe,
         };
     }
 }

@@ -19,8 +19,8 @@ namespace Ocf.Sim;
 internal sealed class AppendRecoveryClient(AppendWorkload workload, SimNode node, SimNode store, RandomSource random)
     : ITimerTarget
 {
-    private readonly Queue<BranchOrder> _orders = [];
-    private readonly List<BranchReport> _reports = [];
+    private readonly Queue<BranchOrder> _pendingOrders = [];
+    private readonly List<BranchReport> _completedOrderReports = [];
 
     public void Begin() => new SimCall(store, answer =>
     {
@@ -33,17 +33,17 @@ internal sealed class AppendRecoveryClient(AppendWorkload workload, SimNode node
 
     public void OnWake()
     {
-        if (!_orders.TryDequeue(out var order))
+        if (!_pendingOrders.TryDequeue(out var order))
         {
             // All orders have been carried out, so report their results.
-            RequestRecoveryOrders(_reports);
-            _reports.Clear();
+            RequestRecoveryOrders(_completedOrderReports);
+            _completedOrderReports.Clear();
             return;
         }
 
         new SimCall(store, answer =>
         {
-            if (answer is BranchTold response) _reports.Add(CreateReport(order.Branch, response.State));
+            if (answer is BranchTold response) _completedOrderReports.Add(CreateReport(order.Branch, response.State));
             // Make the checkers that watch clients and operators run again.
             workload.World.Truth.ChangedAspects |= Aspect.Operators;
             workload.WakeAfterThinkTime(this, random);
@@ -58,7 +58,7 @@ internal sealed class AppendRecoveryClient(AppendWorkload workload, SimNode node
         {
             if (answer is TransactionTold { Orders: { Count: > 0 } orders })
             {
-                foreach (var order in orders) _orders.Enqueue(order);
+                foreach (var order in orders) _pendingOrders.Enqueue(order);
                 workload.WakeAfterThinkTime(this, random);
             }
             else

@@ -58,9 +58,9 @@ internal sealed class AppendTransaction(
     public void OnWake()
     {
         if (_isOver) return;
-        var dies = _stepsUntilDeath == 0;
+        var shouldDie = _stepsUntilDeath == 0;
         _stepsUntilDeath--;
-        if (dies || !node.IsRunning) OnEnded();
+        if (shouldDie || !node.IsRunning) OnEnded();
         else if (parts.FirstOrDefault(part => !part.HasBeenRead) is { } unread) ReadPart(unread);
         else if (_orders.TryDequeue(out var order)) ExecuteBranchOrder(order);
         else SendBranchReports();

@@ -44,10 +44,10 @@ internal sealed class AppendWorkload(World world, Workload workload) : SimWorklo
     protected override void BeginOn(SimNode node, RandomSource random)
     {
         // The base class says whether the workload's period, in which new transactions begin, is still running.
-        var isOver = !base.IsActive;
-        if (isOver && _endedSinceCheck > 0) CheckHistory();
+        var hasPeriodEnded = !base.IsActive;
+        if (hasPeriodEnded && _endedSinceCheck > 0) CheckHistory();
         // One client in four does recovery instead of a transaction. Once no more transactions begin, all do.
-        if (isOver || random.Below(4) == 0)
+        if (hasPeriodEnded || random.Below(4) == 0)
         {
             var store = World.Nodes.ElementAt((int)random.Below(World.Nodes.Count()));
             new AppendRecoveryClient(this, node, store, random).Begin();

@@ -37,7 +37,7 @@ internal sealed class CommandWorkload(World world, Workload workload) : SimWorkl
             ? random.OneOf(OperatorAction.Move, OperatorAction.Unmove)
             : random.OneOf(OperatorAction.Restart, OperatorAction.Cleanup);
         var idempotencyKey = string.Create(CultureInfo.InvariantCulture, $"{++_commandCount}-{action}-{Id}");
-        var order = new OrderGiven(
+        var command = new OrderGiven(
             action,
             World.Configuration.NameOf(node.Id),
             _resource,
@@ -47,11 +47,11 @@ internal sealed class CommandWorkload(World world, Workload workload) : SimWorkl
             // The resource may be disabled, and only a forced move is accepted although it cannot happen now.
             IsForced: action == OperatorAction.Move);
         World.Truth.CommandRecorder.Record(action, node.Id, World.Configuration.FindGroupWith(_resource));
-        new Client(this, order, random).OnWake();
+        new Client(this, command, random).OnWake();
     }
 
     /// <summary>Sends one command, as often as the class's remarks describe.</summary>
-    private sealed class Client(CommandWorkload workload, OrderGiven order, RandomSource random) : ITimedClient
+    private sealed class Client(CommandWorkload workload, OrderGiven command, RandomSource random) : ITimedClient
     {
         private readonly long _commandNumber = workload._commandCount;
         // How many more times the command must be answered as done before this client finishes.
@@ -63,9 +63,9 @@ internal sealed class CommandWorkload(World world, Workload workload) : SimWorkl
         public void OnWake()
         {
             _node = workload.World.Nodes.PickRunningMember(random);
-            var mayBeForgotten = workload._commandCount - _commandNumber > KeyRetentionCommands;
-            if (mayBeForgotten) _remainingSuccesses = 0;
-            if (_node is null || (mayBeForgotten && !SupportsRetries(_node)))
+            var mayKeyBeForgotten = workload._commandCount - _commandNumber > KeyRetentionCommands;
+            if (mayKeyBeForgotten) _remainingSuccesses = 0;
+            if (_node is null || (mayKeyBeForgotten && !SupportsRetries(_node)))
             {
                 RetryOrFinish();
                 return;
@@ -76,7 +76,7 @@ internal sealed class CommandWorkload(World world, Workload workload) : SimWorkl
                 delay: 0,
                 NodeInput.Command,
                 number: 0,
-                order with { Call = _call, IsRetry = mayBeForgotten, Caller = "uid=0" });
+                command with { Call = _call, IsRetry = mayKeyBeForgotten, Caller = "uid=0" });
         }
 
         public void OnAnswer(ClientAnswer answer, bool isLast)
@@ -84,7 +84,7 @@ internal sealed class CommandWorkload(World world, Workload workload) : SimWorkl
             if (answer is OrderAnswered { Outcome: OperatorOutcome.Done })
             {
                 // Once is the command's idempotency key.
-                workload.World.CompletedCommandKeys.Add(order.Once);
+                workload.World.CompletedCommandKeys.Add(command.Once);
                 _remainingSuccesses--;
             }
 

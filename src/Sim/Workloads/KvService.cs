@@ -13,9 +13,9 @@ namespace Ocf.Sim;
 /// the writes of a second copy, and gives stale answers. A copy ends with its resources, and loses its pending work. A
 /// frozen machine does nothing, and later continues where it stopped.
 /// </remarks>
-internal sealed class KvService(World world, IReadOnlyList<int> resources, int keys)
+internal sealed class KvService(World world, IReadOnlyList<int> resources, int keyCount)
 {
-    private readonly long?[] _storage = new long?[keys];
+    private readonly long?[] _storage = new long?[keyCount];
     private readonly KvServiceInstance?[] _copies = new KvServiceInstance?[world.Nodes.Length];
 
     /// <summary>The nodes that answer, or would if they were not frozen.</summary>

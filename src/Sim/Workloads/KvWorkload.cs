@@ -85,16 +85,16 @@ internal sealed class KvWorkload : IWorldPart, IClientWorkload
         }
     }
 
-    public void HandleEvent(in ScheduledEvent occurrence)
+    public void HandleEvent(in ScheduledEvent scheduledEvent)
     {
-        if (occurrence.Content is KvClient client)
+        if (scheduledEvent.Content is KvClient client)
         {
             SendRequest(client);
             return;
         }
 
-        if (occurrence.Content is not KvRequest request) return;
-        switch (occurrence.Code)
+        if (scheduledEvent.Content is not KvRequest request) return;
+        switch (scheduledEvent.Code)
         {
             case RequestArrives:
                 OnArrive(request);

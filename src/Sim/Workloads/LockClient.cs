@@ -55,7 +55,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
     // True from the client's death until its successor has adopted the lock.
     private bool _isOrphan;
     private bool _isPurging;
-    private bool _isOver;
+    private bool _hasEnded;
 
     private LockLedger Ledger => workload.World.Locks;
 
@@ -84,7 +84,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
     /// <summary>Takes the client's next action, after it has worked with its lock for a while.</summary>
     public void OnWake()
     {
-        if (_isOver) return;
+        if (_hasEnded) return;
         if (_isPurging) Purge();
         else if (_isOrphan) Begin();
         else ConvertOrFinish();
@@ -108,7 +108,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
     public void OnAnswer(ClientAnswer answer, bool isLast)
     {
         // Ignore a notification that others want the lock, and the acknowledgement of a cancellation or a release.
-        if (_isOver || answer is LockTold { Outcome: LockOutcome.Wanted or LockOutcome.Done }) return;
+        if (_hasEnded || answer is LockTold { Outcome: LockOutcome.Wanted or LockOutcome.Done }) return;
         workload.World.Truth.ChangedAspects |= Aspect.Operators;
         switch (answer)
         {
@@ -239,8 +239,8 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
 
     private void End(bool isClean)
     {
-        if (_isOver) return;
-        _isOver = true;
+        if (_hasEnded) return;
+        _hasEnded = true;
         Ledger.Ended(plan.Path, this, isClean);
         workload.World.Truth.ChangedAspects |= Aspect.Operators;
         // Release explicitly, as Ocf.Client does, so that the node asks the lock master for a receipt.

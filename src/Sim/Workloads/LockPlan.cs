@@ -19,7 +19,7 @@ internal sealed record LockPlan(
     public static readonly TimeSpan Forever = TimeSpan.FromTicks(-1);
 
     /// <summary>A lock name that is not valid text, such as a file system would use.</summary>
-    private static readonly Payload Inode = new(new byte[] { 0, 1, 2, 0xFF });
+    private static readonly Payload InodeName = new(new byte[] { 0, 1, 2, 0xFF });
 
     /// <summary>The binary name that the client sends, if the name is not text.</summary>
     public Payload BinaryName { get; private init; }
@@ -51,7 +51,8 @@ internal sealed record LockPlan(
             // A child lock with a binary name.
             1 => basic with
             {
-                Name = LockName.Of(Inode.Bytes.Span), BinaryName = Inode, Path = "space:parent > inode", Space = rules,
+                Name = LockName.Of(InodeName.Bytes.Span), BinaryName = InodeName, Path = "space:parent > inode",
+                Space = rules,
                 HasParent = true,
             },
             // A lock on a range.

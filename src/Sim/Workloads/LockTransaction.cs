@@ -13,7 +13,7 @@ internal sealed class LockTransaction(
     : ILockClient
 {
     // The call that requests the first lock. Each further lock uses the next call number.
-    private ClientCall _call;
+    private ClientCall _firstCall;
     private uint _priority;
     private int _acquiredCount;
     private bool _isOver;
@@ -23,7 +23,7 @@ internal sealed class LockTransaction(
 
     public void Begin()
     {
-        _call = node.Clients.Connect(this);
+        _firstCall = node.Clients.Connect(this);
         // Only one transaction at a time gets a priority above zero. It must never be the victim of a deadlock.
         if (workload.HighestPriorityTransaction is null)
         {
@@ -72,13 +72,13 @@ internal sealed class LockTransaction(
         // End the call of each acquired lock, and the call for the next lock, which may still be waiting.
         for (var i = 0; node.IsRunning && i <= _acquiredCount && i < lockNames.Count; i++)
             node.Schedule(delay: 0, NodeInput.Command, number: 0, new CallEnded(GetCall(i)));
-        node.Clients.Disconnect(_call);
+        node.Clients.Disconnect(_firstCall);
         workload.StartReplacementClient(random);
     }
 
     private void AcquireNext()
     {
-        var owner = $"{node.Id}/{_call.Session}";
+        var owner = $"{node.Id}/{_firstCall.Session}";
 
         // One request in three is for a shared lock.
         var mode = random.Below(3) == 0 ? LockMode.ProtectedRead : LockMode.Exclusive;
@@ -89,5 +89,5 @@ internal sealed class LockTransaction(
         node.Schedule(delay: 0, NodeInput.Command, number: 0, request);
     }
 
-    private ClientCall GetCall(int lockIndex) => _call with { Number = _call.Number + (ulong)lockIndex };
+    private ClientCall GetCall(int lockIndex) => _firstCall with { Number = _firstCall.Number + (ulong)lockIndex };
 }

@@ -17,7 +17,7 @@ internal sealed class SimClientStage(World world) : IClientEnvironment, IWorldPa
     public void ScheduleWake(long delay, ITimerTarget worker) =>
         world.Simulation.Schedule(delay, new ScheduledEvent(this, Code: 0, Content: worker));
 
-    public void HandleEvent(in ScheduledEvent occurrence) => (occurrence.Content as ITimerTarget)?.OnWake();
+    public void HandleEvent(in ScheduledEvent scheduledEvent) => (scheduledEvent.Content as ITimerTarget)?.OnWake();
 
     public NodeId? PickRunningNode(RandomSource random) => world.Nodes.PickRunningMember(random)?.Id;
 
@@ -47,19 +47,21 @@ internal sealed class SimClientStage(World world) : IClientEnvironment, IWorldPa
     public void Trace(string line) => world.Trace.AddWorldEvent(Now, "client", node: null, line);
 
     /// <summary>
-    /// A client's connection to a simulated node. Each call copies the session from <paramref name="first"/>, and
+    /// A client's connection to a simulated node. Each call copies the session from <paramref name="initialCall"/>, and
     /// has its own number.
     /// </summary>
-    private sealed class Link(SimNode node, ClientCall first) : IClientConnection
+    private sealed class Link(SimNode node, ClientCall initialCall) : IClientConnection
     {
-        public ulong Session => first.Session;
+        public ulong Session => initialCall.Session;
 
         public void Send(ulong call, ClientRequest request, long delay = 0) =>
-            node.Schedule(delay, NodeInput.Command, number: 0, request with { Call = first with { Number = call } });
+            node.Schedule(
+                delay, NodeInput.Command, number: 0, request with { Call = initialCall with { Number = call } });
 
         public void EndCall(ulong call, bool hasDied = false) =>
-            node.Schedule(delay: 0, NodeInput.Command, number: 0, new CallEnded(first with { Number = call }, hasDied));
+            node.Schedule(
+                delay: 0, NodeInput.Command, number: 0, new CallEnded(initialCall with { Number = call }, hasDied));
 
-        public void Close() => node.Clients.Disconnect(first);
+        public void Close() => node.Clients.Disconnect(initialCall);
     }
 }

@@ -19,9 +19,9 @@ internal sealed class StoreRecoveryClient(
 {
     private readonly Queue<BranchOrder> _orders = [];
     private readonly List<BranchReport> _reports = [];
-    private long _stepsUntilDeath = random.Below(30);
+    private long _stepsUntilCrash = random.Below(30);
     private ClientCall _call;
-    private bool _isOver;
+    private bool _hasEnded;
 
     /// <summary>Whether the workload starts another client when this one ends.</summary>
     public bool HasSuccessor { get; init; } = true;
@@ -34,7 +34,7 @@ internal sealed class StoreRecoveryClient(
 
     public void OnAnswer(ClientAnswer answer, bool isLast)
     {
-        if (_isOver || answer is not TransactionTold response) return;
+        if (_hasEnded || answer is not TransactionTold response) return;
         foreach (var order in response.Orders) _orders.Enqueue(order);
         if (_orders.Count == 0) OnEnded();
         else workload.WakeAfterThinkTime(this, random);
@@ -42,12 +42,12 @@ internal sealed class StoreRecoveryClient(
 
     public void OnWake()
     {
-        if (_isOver) return;
+        if (_hasEnded) return;
         // Do not crash once the workload's time is over and only recovery goes on (IsSettling). Clients that always
         // crash within 30 steps would never finish a longer list of branches.
-        var dies = _stepsUntilDeath == 0 && !workload.IsSettling;
-        _stepsUntilDeath--;
-        if (dies || !node.IsRunning)
+        var shouldCrash = _stepsUntilCrash == 0 && !workload.IsSettling;
+        _stepsUntilCrash--;
+        if (shouldCrash || !node.IsRunning)
         {
             OnEnded();
             return;
@@ -60,8 +60,8 @@ internal sealed class StoreRecoveryClient(
 
     public void OnEnded()
     {
-        if (_isOver) return;
-        _isOver = true;
+        if (_hasEnded) return;
+        _hasEnded = true;
         node.Clients.Disconnect(_call);
         if (HasSuccessor) workload.StartReplacementClient(random);
     }

@@ -30,27 +30,27 @@ internal sealed class TransactionClient(
     private readonly List<SimTransactionStore> _unpreparedStores = [];
     private readonly bool _isSubordinate = random.Below(5) == 0;
     private long _stepsUntilDeath = random.Below(30);
-    private ClientCall _call;
+    private ClientCall _beginCall;
     private ulong _lastCallNumber;
     private string _transactionId = "";
     private bool _hasDaemonEnded;
-    private bool _isOver;
+    private bool _hasEnded;
 
     public void Begin()
     {
-        _call = node.Clients.Connect(this);
-        _lastCallNumber = _call.Number;
+        _beginCall = node.Clients.Connect(this);
+        _lastCallNumber = _beginCall.Number;
         var timeout = TimeSpan.FromMilliseconds(random.Between(1, 20_000));
         node.Schedule(
             delay: 0,
             NodeInput.Command,
             number: 0,
-            new BeginTransaction(timeout, Text: "", QuorumOf: group) { Call = _call });
+            new BeginTransaction(timeout, Text: "", QuorumOf: group) { Call = _beginCall });
     }
 
     public void OnAnswer(ClientAnswer answer, bool isLast)
     {
-        if (_isOver || answer is not TransactionTold response) return;
+        if (_hasEnded || answer is not TransactionTold response) return;
         // The first answer only assigns the transaction's id. Worked means that a branch is ready to be prepared.
         if (_transactionId == "" && response.Id != "")
         {
@@ -95,7 +95,7 @@ internal sealed class TransactionClient(
 
     public void OnWake()
     {
-        if (_isOver) return;
+        if (_hasEnded) return;
         var dies = _stepsUntilDeath == 0;
         _stepsUntilDeath--;
         if (dies || !node.HasPower)
@@ -122,26 +122,26 @@ internal sealed class TransactionClient(
     private void SendBranchReports()
     {
         // Each report is a new call, and names the transaction by the number of the call that began it.
-        var call = _call with { Number = ++_lastCallNumber };
+        var call = _beginCall with { Number = ++_lastCallNumber };
         var superior = _isSubordinate ? new SuperiorBranch(workload.Superior.Name, _transactionId) : null;
         node.Schedule(
             delay: 0,
             NodeInput.Command,
             number: 0,
-            new ReportBranches(_call.Number, [.. _reports], superior) { Call = call });
+            new ReportBranches(_beginCall.Number, [.. _reports], superior) { Call = call });
         _reports.Clear();
     }
 
     /// <summary>Ends the client, normally or by its death. Branches that it has not prepared are lost.</summary>
     private void End()
     {
-        if (_isOver) return;
-        _isOver = true;
+        if (_hasEnded) return;
+        _hasEnded = true;
         // Skip this if the daemon has ended: in its next incarnation the session number belongs to another client.
         if (!_hasDaemonEnded)
         {
-            node.Schedule(delay: 0, NodeInput.Command, number: 0, new CallEnded(_call));
-            node.Clients.Disconnect(_call);
+            node.Schedule(delay: 0, NodeInput.Command, number: 0, new CallEnded(_beginCall));
+            node.Clients.Disconnect(_beginCall);
         }
 
         foreach (var store in _unpreparedStores) store.AbortUnprepared(GetBranchId(store));

@@ -62,7 +62,7 @@ internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkl
         private long _turnsLeft = random.Between(100, 1000);
 
         // The number of the current watch request. Answers to earlier requests are ignored.
-        private ulong _call;
+        private ulong _watchCallNumber;
         private ulong _revision;
 
         public void Begin()
@@ -73,14 +73,14 @@ internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkl
 
         public void OnWake()
         {
-            var reads = _pace switch
+            var readsLeft = _pace switch
             {
                 ReadPace.Prompt => int.MaxValue,
                 ReadPace.Slow => 1,
                 ReadPace.Rare when _turnsLeft % TurnsBetweenRareReads == 0 => int.MaxValue,
                 _ => 0,
             };
-            for (; reads > 0; reads--)
+            for (; readsLeft > 0; readsLeft--)
             {
                 if (_connection.Read() is not { } response) break;
                 Receive(response);
@@ -103,12 +103,12 @@ internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkl
         {
             _parts.Clear();
             _connection.SendRequest(
-                ++_call, new ReadState(Key: "", IsPrefix: true, IsNewest: false, IsWatch: true, _revision));
+                ++_watchCallNumber, new ReadState(Key: "", IsPrefix: true, IsNewest: false, IsWatch: true, _revision));
         }
 
         private void Receive(ClientTold response)
         {
-            if (response.Call != _call) return;
+            if (response.Call != _watchCallNumber) return;
             if (response.Answer is StateTold part)
             {
                 _parts.Add(part);

@@ -28,7 +28,7 @@ internal sealed class WorkloadDriver
         [.. _workloads.Select(workload => workload.RecordedHistory).OfType<IClientTimes>()];
 
     /// <summary>Whether every workload that has an end time has finished.</summary>
-    public bool AreOver
+    public bool AreAllFinished
     {
         get
         {
@@ -45,7 +45,7 @@ internal sealed class WorkloadDriver
     }
 
     /// <summary>Notifies the workloads if the change concerns resources or machines.</summary>
-    public void Check(Aspect changed)
+    public void OnWorldChanged(Aspect changed)
     {
         if ((changed & (Aspect.Resources | Aspect.Machines)) == 0) return;
         foreach (var workload in _workloads) workload.OnClusterChanged();

@@ -11,8 +11,8 @@ namespace Ocf.Sim;
 /// <para>
 /// The surviving node continues its log after the last entry that it has, but first skips a multiple of
 /// <see cref="Stride"/> positions. That jump is a "gap". Suppose that the stride is 50,000, the lost nodes committed up
-/// to position 120, and the survivor has only 100. The log then continues just after, say, 50,100. The remainder of that
-/// position modulo the stride shows where the survivor's log ended, so the later commits up to 120 were abandoned.
+/// to position 120, and the survivor has only 100. The log then continues just after, say, 50,100. The remainder of
+/// that position modulo the stride shows where the survivor's log ended, so the later commits up to 120 were abandoned.
 /// </para>
 /// <para>
 /// Views cannot show this, because a survivor may share a view with the lost nodes and still receive nothing from them
@@ -27,7 +27,7 @@ internal sealed class AbandonedCommits(World world)
     private readonly List<(ulong Position, long Time)> _gaps = [];
 
     /// <summary>Records that the log continues at a position that does not directly follow the last commit.</summary>
-    public void OnGap(ulong position)
+    public void RecordGap(ulong position)
     {
         // A gap excuses lost commits only if an operator has recovered the cluster, or confirmed that a node is off.
         if (world.Exemptions.Quorums is { WasRecovered: true } or { WasAnyNodeConfirmedOff: true })
@@ -35,10 +35,10 @@ internal sealed class AbandonedCommits(World world)
     }
 
     /// <summary>Forgets the gaps after the position, because a crash has undone the entries from there on.</summary>
-    public void OnUndone(ulong position) => _gaps.RemoveAll(gap => gap.Position > position);
+    public void ForgetGapsAfter(ulong position) => _gaps.RemoveAll(gap => gap.Position > position);
 
     /// <summary>Whether a later gap in the log has skipped the commit.</summary>
-    public bool Contains(Commit commit) =>
+    public bool IsAbandoned(Commit commit) =>
         _gaps.Exists(gap => commit.Time < gap.Time && IsSkippedByGap(commit.At.Position, gap.Position));
 
     /// <summary>

@@ -65,31 +65,31 @@ internal sealed class AcknowledgedWrites(World world, int resource)
     /// </summary>
     /// <param name="node">The node that has made the new data, and is its primary.</param>
     /// <param name="wal">The log of the new data.</param>
-    /// <param name="source">What the new data was made from.</param>
+    /// <param name="sourceLog">What the new data was made from.</param>
     /// <param name="isRestoreToLatest">The restore was meant to lose nothing.</param>
-    public void OnReplaced(NodeId node, SimWal wal, SimWal source, bool isRestoreToLatest)
+    public void OnReplaced(NodeId node, SimWal wal, SimWal sourceLog, bool isRestoreToLatest)
     {
         // A restore keeps the system identifier, whereas an upgrade changes it.
-        var isRestore = wal.Timeline.System == source.Timeline.System;
+        var isRestore = wal.Timeline.System == sourceLog.Timeline.System;
         var isLossAccepted = isRestore && !isRestoreToLatest;
         _lastPrimary = (node, wal, isLossAccepted);
         // A restore to the latest state and an upgrade are checked like a promotion: the source must have the writes.
         if (isRestoreToLatest && _acknowledgedLog is { } acknowledgedLog)
-            ReportPromotion(acknowledgedLog.End, _protectedEnd, source.CommonPrefixLength(acknowledgedLog));
+            ReportPromotion(acknowledgedLog.End, _protectedEnd, sourceLog.CommonPrefixLength(acknowledgedLog));
         if (!isRestore && _acknowledgedLog is { } logBeforeUpgrade)
         {
-            ReportPromotion(logBeforeUpgrade.End, _protectedEnd, source.CommonPrefixLength(logBeforeUpgrade));
+            ReportPromotion(logBeforeUpgrade.End, _protectedEnd, sourceLog.CommonPrefixLength(logBeforeUpgrade));
             // Remember what was acknowledged, in case an operator undoes the upgrade.
             _beforeUpgrades.Add((logBeforeUpgrade, _protectedEnd));
         }
 
-        _acknowledgedLog = isRestore ? source : wal;
+        _acknowledgedLog = isRestore ? sourceLog : wal;
         _protectedEnd = _acknowledgedLog.Value.End;
     }
 
     /// <summary>Records that a primary has acknowledged the writes in this log.</summary>
     /// <param name="protectedEnd">How many of these writes no failover may lose.</param>
-    public void Add(SimWal wal, long protectedEnd)
+    public void RecordAcknowledged(SimWal wal, long protectedEnd)
     {
         if (_lastPrimary is not { } lastPrimary) return;
         if (wal.Timeline == lastPrimary.Wal.Timeline)

@@ -44,7 +44,7 @@ internal sealed class Beliefs(World world)
     public NodeSet Detached { get; private set; }
 
     /// <summary>The nodes whose daemon believes that no fence device keeps it from its storage.</summary>
-    public NodeSet SureOfStorage { get; private set; }
+    public NodeSet NodesAssumingStorageAccess { get; private set; }
 
     /// <summary>The highest epoch in the log of any node.</summary>
     public ulong LastEpoch { get; private set; }
@@ -75,7 +75,7 @@ internal sealed class Beliefs(World world)
             // The daemon detaches: it ends, and leaves its resources running.
             case ResourcesLeftRunning { Instances: not null }:
                 Detached += node;
-                _departedIncarnations[node.Index] = world.Nodes[node.Index].IncarnationCount;
+                _departedIncarnations[node.Index] = world.Nodes[node.Index].SimulatedIncarnation;
                 world.Truth.ChangedAspects |= Aspect.Views;
                 break;
             case Reattached:
@@ -83,12 +83,12 @@ internal sealed class Beliefs(World world)
                 break;
             case LeftCluster:
                 // The node's leave announcement counts even if it is killed before it can repeat it.
-                _departedIncarnations[node.Index] = world.Nodes[node.Index].IncarnationCount;
+                _departedIncarnations[node.Index] = world.Nodes[node.Index].SimulatedIncarnation;
                 world.Truth.ChangedAspects |= Aspect.Views;
                 break;
             // This node has learned that another node has left cleanly.
             case NodeDeparted departed:
-                _departedIncarnations[departed.Node.Index] = world.Nodes[departed.Node.Index].IncarnationCount;
+                _departedIncarnations[departed.Node.Index] = world.Nodes[departed.Node.Index].SimulatedIncarnation;
                 world.Truth.ChangedAspects |= Aspect.Views;
                 world.CoverageCounter.Coverage.Count(ManagerProbes.NodeLetGo);
                 break;
@@ -99,7 +99,9 @@ internal sealed class Beliefs(World world)
                 OnQuorumDecided(node, decided);
                 break;
             case StorageChanged storage:
-                SureOfStorage = storage.Access == StorageAccess.Open ? SureOfStorage + node : SureOfStorage - node;
+                NodesAssumingStorageAccess = storage.Access == StorageAccess.Open
+                    ? NodesAssumingStorageAccess + node
+                    : NodesAssumingStorageAccess - node;
                 break;
             case FencingChanged changed:
                 var members = _views[node.Index]?.Nodes ?? NodeSet.Empty;
@@ -114,7 +116,7 @@ internal sealed class Beliefs(World world)
     /// <summary>Clears a node's beliefs when its daemon starts or ends.</summary>
     public void ClearNode(NodeId node)
     {
-        SureOfStorage -= node;
+        NodesAssumingStorageAccess -= node;
         _views[node.Index] = null;
         _quorate[node.Index] = false;
         _knownOff[node.Index] = NodeSet.Empty;
@@ -142,16 +144,16 @@ internal sealed class Beliefs(World world)
         if (_pendingFencing[node.Index] == pending) return;
         _pendingFencing[node.Index] = pending;
         var now = world.Simulation.Now;
-        var nowPending = _pendingFencing.Aggregate((one, other) => one | other);
-        foreach (var target in _allPendingFencing - nowPending) _pendingSpans[target.Index].Until = now;
-        foreach (var target in nowPending - _allPendingFencing)
+        var newAllPending = _pendingFencing.Aggregate((one, other) => one | other);
+        foreach (var target in _allPendingFencing - newAllPending) _pendingSpans[target.Index].Until = now;
+        foreach (var target in newAllPending - _allPendingFencing)
         {
             // Zero if the target has never been pending before.
             var lastPendingAt = _pendingSpans[target.Index].Until;
             var isNewDecision = lastPendingAt == 0 || now - lastPendingAt > world.Configuration.Timing.Token.Ticks;
             if (isNewDecision) _pendingSpans[target.Index].Since = now;
         }
-        _allPendingFencing = nowPending;
+        _allPendingFencing = newAllPending;
     }
 
     /// <summary>Handles a remote node's quorum, which means that the node is attached to a member.</summary>
@@ -172,7 +174,7 @@ internal sealed class Beliefs(World world)
         _views[node.Index] = decided.View;
         _quorate[node.Index] = decided.Quorate;
         LastEpoch = Math.Max(LastEpoch, decided.View.Id.Epoch);
-        NewlyInstalled.Add(new InstalledView(node, world.Nodes[node.Index].IncarnationCount, decided.View));
+        NewlyInstalled.Add(new InstalledView(node, world.Nodes[node.Index].SimulatedIncarnation, decided.View));
         world.Truth.ChangedAspects |= Aspect.Views;
         world.Report(node, new ViewChanged(decided.View, decided.Quorate, isNewView));
     }

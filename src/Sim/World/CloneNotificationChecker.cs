@@ -13,7 +13,7 @@ namespace Ocf.Sim;
 /// the action runs, and then they get a post-notification. A notification's subjects are the nodes on which the action
 /// runs. Notifications are owed only within one view, because a new view may have another coordinator.
 /// </remarks>
-internal sealed class CloneNotificationChecker(World world, int resource)
+internal sealed class CloneNotificationChecker(World world, int resourceIndex)
 {
     private readonly Dictionary<(NodeId Node, string Id), PeerNews> _lastNotifications = [];
 
@@ -37,7 +37,7 @@ internal sealed class CloneNotificationChecker(World world, int resource)
             && notification.Action is AgentAction.Stop or AgentAction.Demote;
         if (isLocalStop) return;
         var instance = _instances[node.Index];
-        instance.LastNotifiedIncarnation = world.Nodes[node.Index].IncarnationCount;
+        instance.LastNotifiedIncarnation = world.Nodes[node.Index].SimulatedIncarnation;
         instance.PreNotification = notification.IsBefore ? notification : null;
         if (!notification.IsBefore)
         {
@@ -48,7 +48,7 @@ internal sealed class CloneNotificationChecker(World world, int resource)
         {
             // The next change is announced while a post-notification is still owed, so that one was missed. The
             // exception is a failed instance, which is notified only of its own demotion or stop.
-            var isFailed = world.Truth.Resource(resource).HasFailedIn(node, instance.LastNotifiedIncarnation);
+            var isFailed = world.Truth.Resource(resourceIndex).HasFailedIn(node, instance.LastNotifiedIncarnation);
             var isOwnStop =
                 notification.Action is AgentAction.Stop or AgentAction.Demote && notification.Subjects.Contains(node);
             if (!isFailed || !isOwnStop) MissedCount++;
@@ -65,7 +65,7 @@ internal sealed class CloneNotificationChecker(World world, int resource)
     public void OnActionStarted(NodeId node, AgentAction action)
     {
         if (action == AgentAction.Start) _instances[node.Index] = new Instance();
-        _instances[node.Index].PendingChangeView = GetViewId(node);
+        _instances[node.Index].RunningActionViewId = GetViewId(node);
         // A stop or demotion needs no pre-notification of the peers, because a node that has lost contact with the
         // others also does these by itself.
         if (action is AgentAction.Stop or AgentAction.Demote) return;
@@ -84,8 +84,8 @@ internal sealed class CloneNotificationChecker(World world, int resource)
     /// <summary>Records that every peer now awaits a post-notification of the node's action.</summary>
     public void OnActionEnded(NodeId node)
     {
-        var startView = _instances[node.Index].PendingChangeView;
-        _instances[node.Index].PendingChangeView = null;
+        var startView = _instances[node.Index].RunningActionViewId;
+        _instances[node.Index].RunningActionViewId = null;
         // If the view has changed during the action, an earlier coordinator requested the action. The new coordinator
         // may have read the state only after the action ended, and then need not send a post-notification.
         if (startView != GetViewId(node)) return;
@@ -103,7 +103,7 @@ internal sealed class CloneNotificationChecker(World world, int resource)
     {
         _instances[node.Index] = new Instance();
         // The node has no view any more, so its peers cannot be found through one.
-        foreach (var peer in world.Truth.Resource(resource).ActiveOn - node)
+        foreach (var peer in world.Truth.Resource(resourceIndex).ActiveOn - node)
             _instances[peer.Index].UnnotifiedLosses += node;
     }
 
@@ -117,12 +117,13 @@ internal sealed class CloneNotificationChecker(World world, int resource)
     private NodeSet FindPeersToNotify(NodeId node)
     {
         var peers = NodeSet.Empty;
-        var truth = world.Truth.Resource(resource);
+        var truth = world.Truth.Resource(resourceIndex);
         foreach (var peer in truth.ActiveOn - node)
         {
-            var incarnation = world.Nodes[peer.Index].IncarnationCount;
-            var known = _instances[peer.Index];
-            var isIdleAndNotified = known.PendingChangeView is null && known.LastNotifiedIncarnation == incarnation;
+            var incarnation = world.Nodes[peer.Index].SimulatedIncarnation;
+            var peerInstance = _instances[peer.Index];
+            var isIdleAndNotified =
+                peerInstance.RunningActionViewId is null && peerInstance.LastNotifiedIncarnation == incarnation;
             if (isIdleAndNotified && GetViewId(peer) == GetViewId(node) && !truth.HasFailedIn(peer, incarnation))
                 peers += peer;
         }
@@ -156,6 +157,6 @@ internal sealed class CloneNotificationChecker(World world, int resource)
         public NodeSet UnnotifiedLosses { get; set; }
 
         /// <summary>The view in which this instance's unfinished change began; null if there is none.</summary>
-        public ulong? PendingChangeView { get; set; }
+        public ulong? RunningActionViewId { get; set; }
     }
 }

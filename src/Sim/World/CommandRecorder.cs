@@ -50,14 +50,14 @@ internal sealed class CommandRecorder(World world)
         if (previous == next) return;
         if (previous is var (group, node))
         {
-            // The second argument of OnPreference is the nodes that the group has a reason to leave.
-            History.OnPreference(group, NodeSet.Empty);
+            // The second argument of OnPreferenceEdited is the nodes that the group has a reason to leave.
+            History.OnPreferenceEdited(group, NodeSet.Empty);
 
             // The preference may have been all that allowed the group on its node, so the group may now stop there.
             History.OnEdited(group, NodeSet.Of(node));
         }
 
-        if (next is var (nextGroup, nextNode)) History.OnPreference(nextGroup, AllNodes - nextNode);
+        if (next is var (nextGroup, nextNode)) History.OnPreferenceEdited(nextGroup, AllNodes - nextNode);
     }
 
     /// <summary>
@@ -93,7 +93,7 @@ internal sealed class CommandRecorder(World world)
         if (subjectKind == OperatorSubject.Resource) subject = cluster.FindGroupWith(cluster.Resources[subject].Id);
         if (action == OperatorAction.Unmanage) Unmanaged.Add(subject);
         if (subjectKind == OperatorSubject.Node)
-            History.OnNodeCommand(action, node, world.Nodes[node.Index].IncarnationCount);
+            History.OnNodeCommand(action, node, world.Nodes[node.Index].SimulatedIncarnation);
         else History.OnGroupCommand(action, subject, node, AllNodes, until);
     }
 

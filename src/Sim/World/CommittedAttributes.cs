@@ -25,7 +25,7 @@ internal sealed class CommittedAttributes(World world)
     /// </summary>
     public bool IsLastWriteAbandoned(AttributeName name) =>
         _writes.TryGetValue(name, out var lastWrite)
-            && world.Truth.Prohibitions.AbandonedCommits.Contains(lastWrite.Commit);
+            && world.Truth.Prohibitions.AbandonedCommits.IsAbandoned(lastWrite.Commit);
 
     /// <summary>
     /// Returns the ban that a placement rule imposes on the node because of its attributes, or null. Invariant S15
@@ -65,7 +65,7 @@ internal sealed class CommittedAttributes(World world)
         new SimCall(node, answer =>
         {
             if (request is SetAttribute write && answer is AttributeSet { Outcome: StateOutcome.Done })
-                OnConfirmed(node.Id, write, requestedAt);
+                CheckConfirmedWrite(node.Id, write, requestedAt);
             onAnswer(answer);
         }).Send(request);
     }
@@ -75,7 +75,7 @@ internal sealed class CommittedAttributes(World world)
     /// A node may confirm a write without a commit if its local copy already has the value. That is wrong if the copy
     /// is outdated, because an earlier view has committed another value. Each early return is a correct or exempt case.
     /// </summary>
-    private void OnConfirmed(NodeId node, SetAttribute write, long requestedAt)
+    private void CheckConfirmedWrite(NodeId node, SetAttribute write, long requestedAt)
     {
         // A delayed write is confirmed before its commit by design. Without any commit, no copy can be outdated.
         if (write.Delay > TimeSpan.Zero || !_writes.TryGetValue(write.Name, out var lastWrite)) return;

@@ -134,7 +134,7 @@ internal sealed class ConfirmedCommandChecker(World world)
     private bool IsExempt(ClusterConfiguration cluster, Commit commit)
     {
         var invariant = OperatorsTestbed.Answered.Id;
-        var isCommitAbandoned = world.Truth.Prohibitions.AbandonedCommits.Contains(commit);
+        var isCommitAbandoned = world.Truth.Prohibitions.AbandonedCommits.IsAbandoned(commit);
         return QuorumIgnoredExemption.Excuses(world.Facts, invariant)
             || UnfencedPairExemption.ExcusesStart(world.Facts, cluster, invariant)
             || ReplicatedStateLostExemption.Excuses(world.Facts, invariant)

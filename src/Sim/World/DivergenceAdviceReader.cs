@@ -17,13 +17,13 @@ internal static class DivergenceAdviceReader
         var findings = node.Stack?.Components.OfType<IFindingSource>().SelectMany(each => each.Findings) ?? [];
 
         // Each of these findings says that a peer has another history than this node. Its subject is the peer's name.
-        string[] names =
+        string[] divergedPeerNames =
         [
             .. from finding in findings
                where finding.Code is "state-forked" or "peer-before-recovery" or "peer-of-other-recovery"
                select finding.Subject,
         ];
-        return world.Configuration.AllNodes.Where(peer => names.Contains(world.Configuration.NameOf(peer)));
+        return world.Configuration.AllNodes.Where(peer => divergedPeerNames.Contains(world.Configuration.NameOf(peer)));
     }
 
     /// <summary>Whether the election of a database waits for <c>force-promote</c>.</summary>

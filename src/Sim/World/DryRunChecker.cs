@@ -124,7 +124,7 @@ internal sealed class DryRunChecker(World world) : IChecker
     /// <summary>Ends the comparison with a difference if the dry run did not predict this stop.</summary>
     public void OnStop(int resource, NodeId node)
     {
-        ConcludeIfSettled();
+        ConcludeIfResultPersisted();
         if (_comparison is { } comparison && comparison.Predicted.IsUntouched(resource, node))
             Conclude(comparison,
                 $"{world.Configuration.Resources[resource].Id} stops on {world.Configuration.NameOf(node)}");
@@ -134,8 +134,8 @@ internal sealed class DryRunChecker(World world) : IChecker
     /// Tracks the nodes that wait for their clients before leaving. Such a leave is a command in progress, although the
     /// coordinator does not know of it yet (see the scenario a-leave-that-waits-for-clients-outlasts-a-later-command).
     /// </summary>
-    public void OnLeave(NodeId node, bool asksClients) =>
-        _nodesWaitingForClients = asksClients ? _nodesWaitingForClients + node : _nodesWaitingForClients - node;
+    public void OnLeave(NodeId node, bool isWaitingForClients) =>
+        _nodesWaitingForClients = isWaitingForClients ? _nodesWaitingForClients + node : _nodesWaitingForClients - node;
 
     public void OnDaemonChanged(NodeId node, bool isRunning)
     {
@@ -150,7 +150,7 @@ internal sealed class DryRunChecker(World world) : IChecker
     /// <summary>Records a disturbance, which cancels a comparison that has not yet settled.</summary>
     public void OnDisturbed()
     {
-        ConcludeIfSettled();
+        ConcludeIfResultPersisted();
         if (_lastDisturbanceAt != Now)
         {
             _previousDisturbanceAt = _lastDisturbanceAt;
@@ -167,7 +167,7 @@ internal sealed class DryRunChecker(World world) : IChecker
     /// </summary>
     public string? Look()
     {
-        ConcludeIfSettled();
+        ConcludeIfResultPersisted();
         if (_comparison is not { Sent.IsFinished: true } comparison) return _violation;
         // While an agent acts, the state is in transit: nothing is compared, and the wait for a lasting result
         // restarts.
@@ -187,7 +187,7 @@ internal sealed class DryRunChecker(World world) : IChecker
     /// </summary>
     public string? Missing()
     {
-        ConcludeIfSettled();
+        ConcludeIfResultPersisted();
         return _comparison is { Difference: { } difference } ? Describe(_comparison, difference) : _violation;
     }
 
@@ -262,7 +262,7 @@ internal sealed class DryRunChecker(World world) : IChecker
     }
 
     /// <summary>Ends the comparison if its result has not changed for <see cref="PersistenceTicks"/>.</summary>
-    private void ConcludeIfSettled()
+    private void ConcludeIfResultPersisted()
     {
         if (_comparison is { Sent.IsFinished: true } comparison && Now - comparison.ChangedAt >= PersistenceTicks)
             Conclude(comparison, comparison.Difference);

@@ -24,7 +24,7 @@ internal sealed class FaultTimeTracker(int nodeCount)
     private bool _isNetworkAffected;
 
     // For each agent that stays broken: its node's boot count at the agent's first failure. Any other fault clears it.
-    private readonly Dictionary<(NodeId Node, int Resource), int> _bootOfFirstFailure = [];
+    private readonly Dictionary<(NodeId Node, int Resource), int> _bootCountAtFirstFailure = [];
 
     // The time of the latest fault. Unlike LastFaultAt, it leaves out the repeated failures of a broken agent.
     private long _lastNewFaultAt;
@@ -38,14 +38,14 @@ internal sealed class FaultTimeTracker(int nodeCount)
     /// <summary>
     /// Returns when the node was last affected. A fault that hit no particular node affects all nodes.
     /// </summary>
-    public long LastFaultTimeOf(NodeId node) =>
+    public long GetLastFaultTime(NodeId node) =>
         _isNetworkAffected || _affectedNodes.IsEmpty || _affectedNodes.Contains(node)
             ? _lastNewFaultAt
             : _earlierFaultAt[node.Index];
 
     public void OnFault(long now)
     {
-        _bootOfFirstFailure.Clear();
+        _bootCountAtFirstFailure.Clear();
         OnNewFault(now);
     }
 
@@ -63,8 +63,8 @@ internal sealed class FaultTimeTracker(int nodeCount)
         LastFaultAt = now;
         if (lastingFault is var (resource, boots))
         {
-            _bootOfFirstFailure.TryAdd((node, resource), boots);
-            var rebootsSinceFirstFailure = boots - _bootOfFirstFailure[(node, resource)];
+            _bootCountAtFirstFailure.TryAdd((node, resource), boots);
+            var rebootsSinceFirstFailure = boots - _bootCountAtFirstFailure[(node, resource)];
             var isNodeAvoided = rebootsSinceFirstFailure >= FencingChanged.UnsteadyAfter;
             if (isNodeAvoided) return;
         }
@@ -92,7 +92,7 @@ internal sealed class FaultTimeTracker(int nodeCount)
         if (now == _lastNewFaultAt) return;
 
         // A new instant begins. Save each node's time, and then forget what the previous fault has hit.
-        for (var i = 0; i < _earlierFaultAt.Length; i++) _earlierFaultAt[i] = LastFaultTimeOf(new NodeId((byte)i));
+        for (var i = 0; i < _earlierFaultAt.Length; i++) _earlierFaultAt[i] = GetLastFaultTime(new NodeId((byte)i));
         _lastNewFaultAt = now;
         _affectedNodes = NodeSet.Empty;
         _isNetworkAffected = false;

@@ -53,7 +53,7 @@ internal sealed class GroundTruth
             each => each.IsDatabase ? new SimReplication(world, each.Index) : null)];
         Prohibitions = new ProhibitionTracker(world);
         Demotions = new RecordedDemotionTracker(world);
-        Copies = new RunningCopyTracker(this, world.Configuration);
+        RunningParameters = new RunningCopyTracker(this, world.Configuration);
         Beliefs = new Beliefs(world);
         Fencing = new FencingHistory(nodeCount);
         Faults = new FaultTimeTracker(nodeCount);
@@ -69,7 +69,7 @@ internal sealed class GroundTruth
     public MachineTruth[] Machines { get; }
 
     /// <summary>The parameters with which each resource actually runs.</summary>
-    public RunningCopyTracker Copies { get; }
+    public RunningCopyTracker RunningParameters { get; }
 
     /// <summary>What each node believes, such as its view and whether it has quorum.</summary>
     public Beliefs Beliefs { get; }
@@ -163,14 +163,14 @@ internal sealed class GroundTruth
     public int CountOutdated(int resource)
     {
         var withOldExternalSettings = _outdatedInstances[resource] & _resources[resource].ActiveOn;
-        var withOldParameters = Copies.OutdatedOn(_world.Configuration.Resources[resource]);
+        var withOldParameters = RunningParameters.OutdatedOn(_world.Configuration.Resources[resource]);
         return (withOldExternalSettings | withOldParameters).Count;
     }
 
     /// <summary>
     /// Marks all running instances as outdated, because a setting outside the cluster file has changed.
     /// </summary>
-    public void OnParameterChanged(int resource) => _outdatedInstances[resource] = _resources[resource].ActiveOn;
+    public void OnExternalSettingChanged(int resource) => _outdatedInstances[resource] = _resources[resource].ActiveOn;
 
     public void OnReloaded(int resource, NodeId node)
     {
@@ -178,7 +178,7 @@ internal sealed class GroundTruth
         _outdatedInstances[resource] -= node;
     }
 
-    public int MissedNotifications(int resource) => _notificationCheckers[resource]?.MissedCount ?? 0;
+    public int CountMissedNotifications(int resource) => _notificationCheckers[resource]?.MissedCount ?? 0;
 
     /// <summary>
     /// Whether the resource is present on the node: it runs there, with or without its storage.
@@ -276,7 +276,7 @@ internal sealed class GroundTruth
         Faults.OnMachineChanged(node, _world.Simulation.Now);
         CommandRecorder.OnDiskChanged(node);
         Machines[node.Index].IsDiskHealthy = isHealthy;
-        Machines[node.Index].DiskFaultyAt = _world.Simulation.Now;
+        Machines[node.Index].DiskHealthChangedAt = _world.Simulation.Now;
     }
 
     /// <summary>The indexes of the resources that have changed since the checkers last ran.</summary>
@@ -312,11 +312,11 @@ internal sealed class GroundTruth
         // The action is unannounced if the clone wants notifications, and none preceded the action.
         var isUnannounced = _notificationCheckers[call.Resource]?.WasAnnounced(node, call) == false;
         NewlyBegunActions.Add(Prohibitions.RecordActionStart(node, call) with { IsUnannounced = isUnannounced });
-        // BeginEnding records that the instance or its role is about to end. A live migration ends neither.
-        if (call.Action == AgentAction.Stop) _resources[call.Resource].BeginEnding(node);
+        // MarkNotServing records that the instance or its role is about to end. A live migration ends neither.
+        if (call.Action == AgentAction.Stop) _resources[call.Resource].MarkNotServing(node);
         if (call.Action == AgentAction.Demote)
         {
-            _promotions[call.Resource].BeginEnding(node);
+            _promotions[call.Resource].MarkNotServing(node);
             return;
         }
 
@@ -333,7 +333,7 @@ internal sealed class GroundTruth
         if (call.Action.ChangesInstance()) _notificationCheckers[call.Resource]?.OnActionEnded(node);
         if (call.Action != AgentAction.Monitor) return;
         // If a stop had begun on this node, the successful monitor shows that it has not ended the resource.
-        var isEndCancelled = _resources[call.Resource].CancelEnding(node);
+        var isEndCancelled = _resources[call.Resource].MarkServingAgain(node);
         if (isEndCancelled) MarkChanged(call.Resource);
     }
 
@@ -370,7 +370,7 @@ internal sealed class GroundTruth
     {
         MarkChanged(resource);
         var now = _world.Simulation.Now;
-        Copies.Move(_world.Configuration.Resources[resource], source, target);
+        RunningParameters.Move(_world.Configuration.Resources[resource], source, target);
         _resources[resource].Stopped(source, now);
         _resources[resource].Started(target, now);
         _world.CoverageCounter.Coverage.Count(ManagerProbes.MovedAlive);
@@ -503,7 +503,7 @@ internal sealed class GroundTruth
         var isAgentStillBroken = machine.Agents.Faults.IsBroken(resource);
         Faults.OnAgentFailed(node, _world.Simulation.Now, isAgentStillBroken ? (resource, machine.BootCount) : null);
         MarkChanged(resource);
-        _resources[resource].Failed(node, machine.IncarnationCount, machine.BootCount, exitCode);
+        _resources[resource].Failed(node, machine.SimulatedIncarnation, machine.BootCount, exitCode);
         if (barsRestart) _resources[resource].Ban(node, machine.BootCount);
         Machines[node.Index].HasFailedAction = true;
     }
@@ -517,7 +517,7 @@ internal sealed class GroundTruth
             || (call.Action == AgentAction.Start && _world.Configuration.Properties.StartFailureIsFatal);
         OnResourceFailed(call.Resource, node, barsRestart, exitCode);
         if (call.Action == AgentAction.Stop)
-            Machines[node.Index].IncarnationOfLastFailedStop = _world.Nodes[node.Index].IncarnationCount;
+            Machines[node.Index].IncarnationOfLastFailedStop = _world.Nodes[node.Index].SimulatedIncarnation;
         _world.Report(node, new AgentFailed(call.Resource, call.Action, outcome, exitCode));
     }
 

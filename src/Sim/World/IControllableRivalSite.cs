@@ -6,5 +6,5 @@ namespace Ocf.Sim;
 internal interface IControllableRivalSite : IRivalSite
 {
     /// <summary>Performs an action at the site, and returns a callback that ends it.</summary>
-    Action Perform(OtherSiteAction act);
+    Action Perform(OtherSiteAction action);
 }

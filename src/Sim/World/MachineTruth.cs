@@ -23,7 +23,7 @@ internal sealed class MachineTruth
     public long TroubledSince { get; set; } = -1;
 
     /// <summary>When the machine last became troubled, or ceased to be.</summary>
-    public long ChangedAt { get; set; }
+    public long TroubleChangedAt { get; set; }
 
     /// <summary>Whether the machine has power and an unimpaired daemon, regardless of its network links.</summary>
     public bool IsDaemonHealthy { get; set; }
@@ -49,7 +49,7 @@ internal sealed class MachineTruth
     public long? LinksHealthySince { get; private set; } = 0;
 
     /// <summary>When its disk last began or ceased to misbehave; -1 for never.</summary>
-    public long DiskFaultyAt { get; set; } = -1;
+    public long DiskHealthChangedAt { get; set; } = -1;
 
     public bool IsDiskHealthy { get; set; } = true;
 
@@ -62,7 +62,7 @@ internal sealed class MachineTruth
     public int IncarnationOfLastFailedStop { get; set; }
 
     /// <summary>Returns the last time at which the peer was indistinguishable; null if it never was.</summary>
-    public long? LookedAlikeAt(NodeId peer, long now)
+    public long? GetLastIndistinguishableTime(NodeId peer, long now)
     {
         if (_indistinguishablePeers.Contains(peer)) return now;
         return _indistinguishableUntil.TryGetValue(peer, out var until) ? until : null;
@@ -110,6 +110,6 @@ internal sealed class MachineTruth
         var wasUntroubled = TroubledSince < 0;
         if (isUntroubled == wasUntroubled) return;
         TroubledSince = isUntroubled ? -1 : now;
-        ChangedAt = now;
+        TroubleChangedAt = now;
     }
 }

@@ -21,7 +21,7 @@ internal sealed class NodeTimers(Simulation simulation, IWorldPart node, NodeClo
     public void Freeze()
     {
         clock.Freeze(simulation.Now);
-        foreach (var (_, timer) in simulation.Remove(IsTimer)) _frozenTimers.Add(timer);
+        foreach (var (_, timer) in simulation.Remove(IsTimerOfThisNode)) _frozenTimers.Add(timer);
     }
 
     public void Thaw()
@@ -33,12 +33,13 @@ internal sealed class NodeTimers(Simulation simulation, IWorldPart node, NodeClo
         _frozenTimers.Clear();
     }
 
-    public void SetDrift(long ppm)
+    public void SetDrift(long partsPerMillion)
     {
-        var timers = simulation.Remove(IsTimer);
-        clock.SetDrift(simulation.Now, ppm);
+        var timers = simulation.Remove(IsTimerOfThisNode);
+        clock.SetDrift(simulation.Now, partsPerMillion);
         foreach (var (_, timer) in timers) Schedule(timer);
     }
 
-    private bool IsTimer(ScheduledEvent occurrence) => occurrence.Part == node && occurrence.Code == NodeInput.Timer;
+    private bool IsTimerOfThisNode(ScheduledEvent scheduled) =>
+        scheduled.Part == node && scheduled.Code == NodeInput.Timer;
 }

@@ -60,7 +60,7 @@ internal sealed class OperatorClients(World world) : IWorldPart
         // The cluster is quiet if it is at rest and no other command can still be answered. Only then can the command's
         // effect be compared with its dry run.
         var isQuiet = _pendingCommands.Values.All(each => each.IsLost) && world.Truth.DryRuns.IsClusterQuiet();
-        var file = receiver.Program.File;
+        var file = receiver.Installation.File;
 
         // Commands name their subject by id. Translate the scenario's index to the id in the receiver's file, where the
         // resource or group may have been renamed. That file may also have wrapped a single resource in a new group. A
@@ -83,7 +83,7 @@ internal sealed class OperatorClients(World world) : IWorldPart
             IsMove = requested.IsMove && isQuiet,
             IsForced = action == OperatorAction.Leave,
         };
-        var sent = new SentCommand(command, receiver, receiver.IncarnationCount);
+        var sent = new SentCommand(command, receiver, receiver.SimulatedIncarnation);
         HasSentAny = true;
         _pendingCommands.Add(command, sent);
         ConfirmedCommands.OnCommandSent(sent);
@@ -114,9 +114,9 @@ internal sealed class OperatorClients(World world) : IWorldPart
     }
 
     /// <summary>Checks whether an answer is overdue, by the clock of the node that must answer.</summary>
-    public void HandleEvent(in ScheduledEvent occurrence)
+    public void HandleEvent(in ScheduledEvent scheduledEvent)
     {
-        if (occurrence.Content is not SentCommand sent || !_pendingCommands.ContainsKey(sent.Command)) return;
+        if (scheduledEvent.Content is not SentCommand sent || !_pendingCommands.ContainsKey(sent.Command)) return;
         var receiver = sent.Receiver;
         if (sent.IsLost)
         {
@@ -222,7 +222,7 @@ internal sealed record SentCommand(OperatorCommand Command, SimNode Receiver, in
     public OperatorOutcome? Outcome { get; set; }
 
     /// <summary>The daemon has ended: no answer will come.</summary>
-    public bool IsLost => Receiver.IncarnationCount != Incarnation;
+    public bool IsLost => Receiver.SimulatedIncarnation != Incarnation;
 
     public bool IsFinished => IsLost || Outcome is not null;
 

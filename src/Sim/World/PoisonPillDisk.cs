@@ -132,9 +132,9 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
     }
 
     /// <summary>Completes the write of a pill.</summary>
-    public void HandleEvent(in ScheduledEvent occurrence)
+    public void HandleEvent(in ScheduledEvent scheduledEvent)
     {
-        if (occurrence.Content is not (PowerCall call, Slot slot)) return;
+        if (scheduledEvent.Content is not (PowerCall call, Slot slot)) return;
         // In a write, Life is the incarnation that is to reset itself. It is zero if the requester has never seen the
         // target, and the pill then names the registered incarnation.
         var condemnedIncarnation = call.Life > 0 ? call.Life : slot.RegisteredIncarnation;
@@ -152,7 +152,7 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
         _pendingRequests.RemoveAll(each =>
         {
             if (each.Session.Requester != node) return false;
-            if (each.Session.Incarnation != node.IncarnationCount) return true;
+            if (each.Session.Incarnation != node.SimulatedIncarnation) return true;
             return each.Hang is null ? each.Until <= world.Simulation.Now : each.Hang != fault;
         });
         return _pendingRequests.Count(each => each.Session.Requester == node);

@@ -27,7 +27,7 @@ internal sealed class ProhibitionTracker(World world)
 
     // The bans and disables in force, by group and banned node. A disable has no node. Until is the end date of a
     // ban's lifetime, or zero if it has none.
-    private readonly Dictionary<(string Group, NodeId? Node), (Commit Commit, long Until)> _decisions = [];
+    private readonly Dictionary<(string Group, NodeId? Node), (Commit Commit, long Until)> _bansAndDisables = [];
 
     // The newest request that each node has received to activate or deactivate a resource.
     private readonly Dictionary<(NodeId Node, string Resource, bool Activates), ActionRequest> _receivedRequests = [];
@@ -42,7 +42,7 @@ internal sealed class ProhibitionTracker(World world)
     private readonly HashSet<ulong> _seenTerms = [];
 
     // The changes of the log entry that a node is applying. They wait here for the event with that entry's position.
-    private IReadOnlyList<ClusterEntry> _pendingEntries = [];
+    private IReadOnlyList<ClusterEntry> _pendingChanges = [];
 
     // The nodes that are in standby or locked according to the log.
     private NodeSet _committedStandby;
@@ -60,9 +60,9 @@ internal sealed class ProhibitionTracker(World world)
     public Commit LastCommit { get; private set; }
 
     /// <summary>When the <c>disable</c> of the group was committed; null if it is not disabled.</summary>
-    public long? DisabledSince(ResourceGroup group)
+    public long? GetDisableTime(ResourceGroup group)
     {
-        if (!_decisions.TryGetValue((group.Id, null), out var disable)) return null;
+        if (!_bansAndDisables.TryGetValue((group.Id, null), out var disable)) return null;
         if (world.Operators.ConfirmedCommands.IsUndoPending(OperatorAction.Enable, group.Index)) return null;
         return disable.Commit.Time;
     }
@@ -70,7 +70,7 @@ internal sealed class ProhibitionTracker(World world)
     /// <summary>The nodes with a committed standby that no operator has taken back since.</summary>
     public NodeSet CommittedStandbyNodes => _committedStandby & world.Exemptions.Commands.Standby;
 
-    public NodeSet BannedFromPromotion(int resource)
+    public NodeSet GetNodesBannedFromPromotion(int resource)
     {
         var nodes = NodeSet.Empty;
         foreach (var ban in _promotionBans)
@@ -87,7 +87,7 @@ internal sealed class ProhibitionTracker(World world)
         // IsWhole marks a complete list of the state, instead of the changes of one log entry.
         if (raised is ClusterEntriesChanged { IsWhole: false } changed
             && !world.Configuration.RemoteNodes.Contains(node))
-            _pendingEntries = changed.Entries;
+            _pendingChanges = changed.Entries;
 
         // Commits are recorded at the event that gives the position.
         if (raised is not StateApplied { At: var logPosition }) return;
@@ -102,7 +102,7 @@ internal sealed class ProhibitionTracker(World world)
         // it crashes in between, a later term continues without that entry and reuses its position (see the scenario
         // a-takeover-that-a-crash-undoes-commits-nothing).
         var undoesLoneEntry = _singleNodeTerm is { } loneTerm && logPosition.Term > loneTerm && !isBeyondLastCommit;
-        if (undoesLoneEntry) AbandonedCommits.OnUndone(logPosition.Position);
+        if (undoesLoneEntry) AbandonedCommits.ForgetGapsAfter(logPosition.Position);
 
         // Second exception: the survivor of a second recovery may not know of the first recovery. Its log then forks,
         // and continues at positions that were already used (see the scenario
@@ -112,20 +112,21 @@ internal sealed class ProhibitionTracker(World world)
         {
             // A jump in the positions, forward or back, means that a recovery may have abandoned some commits.
             var skipsPositions = logPosition.Position > LastCommit.At.Position + 1;
-            if (skipsPositions || (mayHaveForked && !isBeyondLastCommit)) AbandonedCommits.OnGap(logPosition.Position);
+            if (skipsPositions || (mayHaveForked && !isBeyondLastCommit))
+                AbandonedCommits.RecordGap(logPosition.Position);
             LastCommit = new Commit(logPosition, world.Simulation.Now);
-            for (var i = 0; i < _pendingEntries.Count; i++) ApplyEntry(_pendingEntries[i], LastCommit);
+            for (var i = 0; i < _pendingChanges.Count; i++) ApplyEntry(_pendingChanges[i], LastCommit);
             _singleNodeTerm = world.Truth.Beliefs.ViewOf(node)?.Nodes.Count == 1 ? logPosition.Term : null;
         }
 
-        _pendingEntries = [];
+        _pendingChanges = [];
     }
 
     /// <summary>Records a coordinator's request for an action, with what it believed when it first sent it.</summary>
     public void OnSent(NodeId from, NodeId to, RunAction request)
     {
         world.Truth.Demotions.OnSent(to, request);
-        if (!IsChecked(request.Action)) return;
+        if (!IsTrackedAction(request.Action)) return;
         var beliefs = world.Truth.Beliefs;
         var members = beliefs.ViewOf(from)?.Nodes ?? NodeSet.Empty;
         _sentRequests.TryAdd((request.View, request.ActionId, to), new ActionRequest(
@@ -136,9 +137,9 @@ internal sealed class ProhibitionTracker(World world)
     public void OnReceived(NodeId from, NodeId to, RunAction request)
     {
         OnSent(from, to, request); // A request from the coordinator to itself does not pass through the network.
-        var key = (to, request.Resource, Activates(request.Action));
+        var key = (to, request.Resource, IsActivation(request.Action));
         // Token is the request's fencing token, so a delayed older request does not replace a newer one.
-        if (IsChecked(request.Action) && request.Token > _receivedRequests.GetValueOrDefault(key).Token)
+        if (IsTrackedAction(request.Action) && request.Token > _receivedRequests.GetValueOrDefault(key).Token)
             _receivedRequests[key] = _sentRequests[(request.View, request.ActionId, to)];
     }
 
@@ -148,23 +149,24 @@ internal sealed class ProhibitionTracker(World world)
     /// </summary>
     public StartedAction RecordActionStart(NodeId node, AgentCall call)
     {
-        var key = (node, call.Definition.Id, Activates(call.Action));
+        var key = (node, call.Definition.Id, IsActivation(call.Action));
         var request = _receivedRequests.GetValueOrDefault(key);
 
         // A node also stops and demotes resources without a request. So a request to deactivate explains only one
         // action, and is erased now. Its token stays, so that a duplicate of the request is not recorded again.
-        if (!Activates(call.Action)) _receivedRequests[key] = new ActionRequest { Token = request.Token };
+        if (!IsActivation(call.Action)) _receivedRequests[key] = new ActionRequest { Token = request.Token };
         var targetNode = call is { Action: AgentAction.MigrateTo, Peer: { } peer } ? peer : node;
-        var mayBeForbidden = Activates(call.Action) && (HasAnyProhibition || world.Configuration.Locations.Count > 0);
+        var mayBeForbidden =
+            IsActivation(call.Action) && (HasAnyProhibition || world.Configuration.Locations.Count > 0);
         return new StartedAction(
             targetNode, call.Resource, call.Action, request,
             mayBeForbidden ? [.. FindViolatedProhibitions(call, targetNode, request)] : []);
     }
 
-    private static bool IsChecked(AgentAction action) =>
-        Activates(action) || action is AgentAction.Stop or AgentAction.Demote;
+    private static bool IsTrackedAction(AgentAction action) =>
+        IsActivation(action) || action is AgentAction.Stop or AgentAction.Demote;
 
-    private static bool Activates(AgentAction action) =>
+    private static bool IsActivation(AgentAction action) =>
         action is AgentAction.Start or AgentAction.Promote or AgentAction.MigrateTo or AgentAction.MigrateFrom;
 
     /// <summary>
@@ -195,12 +197,12 @@ internal sealed class ProhibitionTracker(World world)
         }
 
         // A disable of the group.
-        if (_decisions.TryGetValue((group.Id, null), out var disable)
+        if (_bansAndDisables.TryGetValue((group.Id, null), out var disable)
             && !commands.IsUndoPending(OperatorAction.Enable, group.Index))
             yield return CreateProhibition($"{group.Id} is disabled", isTicket: false, disable.Commit);
 
         // An operator's ban from the target node, unless its lifetime may have ended.
-        var isBanned = _decisions.TryGetValue((group.Id, targetNode), out var ban)
+        var isBanned = _bansAndDisables.TryGetValue((group.Id, targetNode), out var ban)
             && (ban.Until == 0 || !world.Truth.Lifetimes.MayHaveExpired(group.Index, ban.Until));
         if (isBanned && !commands.IsUndoPending(OperatorAction.Unmove, group.Index))
             yield return CreateProhibition($"{group.Id} is banned there", isTicket: false, ban.Commit) with
@@ -227,7 +229,8 @@ internal sealed class ProhibitionTracker(World world)
     }
 
     private Prohibition CreateProhibition(string reason, bool isTicket, Commit commit) =>
-        new(reason, isTicket, commit.View, commit.Time) { IsDiscardedByOperator = AbandonedCommits.Contains(commit) };
+        new(reason, isTicket, commit.View,
+            commit.Time) { IsDiscardedByOperator = AbandonedCommits.IsAbandoned(commit) };
 
     /// <summary>Records the prohibitions and attributes that one committed change sets or lifts.</summary>
     private void ApplyEntry(ClusterEntry entry, Commit commit)
@@ -279,9 +282,9 @@ internal sealed class ProhibitionTracker(World world)
         void SetDecision(NodeId? node, bool isForbidden, long until)
         {
             // A decision that has not changed keeps the commit that introduced it.
-            var existed = _decisions.Remove((group, node), out var old);
+            var existed = _bansAndDisables.Remove((group, node), out var old);
             var isUnchanged = existed && old.Until == until;
-            if (isForbidden) _decisions.Add((group, node), isUnchanged ? old : (commit, until));
+            if (isForbidden) _bansAndDisables.Add((group, node), isUnchanged ? old : (commit, until));
             HasAnyProhibition |= isForbidden;
         }
     }

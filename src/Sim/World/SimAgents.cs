@@ -120,7 +120,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         {
             var reply = new AgentReply(call.Id, AgentOutcome.Exited, Unimplemented, Reason: "");
             _world.Simulation.Schedule(
-                delay: 0, new ScheduledEvent(_node, NodeInput.Reply, _node.IncarnationCount, component, reply));
+                delay: 0, new ScheduledEvent(_node, NodeInput.Reply, _node.SimulatedIncarnation, component, reply));
             return;
         }
 
@@ -158,19 +158,19 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         var timeout = call.Timeout.Ticks + (neverEnds ? AbandonDelayTicks : 0);
         _world.Simulation.Schedule(
             hangs ? timeout : duration,
-            new ScheduledEvent(this, hangs ? TimedOutCode : EndedCode, _node.IncarnationCount, Number: 0, run));
+            new ScheduledEvent(this, hangs ? TimedOutCode : EndedCode, _node.SimulatedIncarnation, Number: 0, run));
     }
 
-    public void HandleEvent(in ScheduledEvent occurrence)
+    public void HandleEvent(in ScheduledEvent scheduledEvent)
     {
-        if (occurrence.Content is not AgentRun run) return;
-        if (occurrence.Code == WritesOverdueCode)
+        if (scheduledEvent.Content is not AgentRun run) return;
+        if (scheduledEvent.Code == WritesOverdueCode)
         {
-            if (occurrence.Incarnation == _node.IncarnationCount && !run.HasReplied) OnWritesOverdue(run);
+            if (scheduledEvent.Incarnation == _node.SimulatedIncarnation && !run.HasReplied) OnWritesOverdue(run);
             return;
         }
 
-        if (occurrence.Incarnation != _node.IncarnationCount)
+        if (scheduledEvent.Incarnation != _node.SimulatedIncarnation)
         {
             // The agent has outlived its daemon. It takes effect unless it has been killed since.
             var wasOrphaned = _orphanedRuns.Remove(run);
@@ -182,9 +182,9 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         var wasRunning = _running.Remove(run);
         if (!wasRunning) return;
         if (run.Fault is { } fault) fault.HasTakenEffect = true;
-        if (occurrence.Code == TimedOutCode) OnTimedOut(run);
-        else if (occurrence.Code == PollStartCode) ReplySuccessWhenReady(run);
-        else if (occurrence.Code == KeeperAnsweredCode) OnKeeperAnswered(run, (int)occurrence.Number);
+        if (scheduledEvent.Code == TimedOutCode) OnTimedOut(run);
+        else if (scheduledEvent.Code == PollStartCode) ReplySuccessWhenReady(run);
+        else if (scheduledEvent.Code == KeeperAnsweredCode) OnKeeperAnswered(run, (int)scheduledEvent.Number);
         // The rest is EndedCode. The promotion of a database first takes its extra step.
         else if (run is { Keeper: { } keeper, PerformsAction: true }) AwaitElection(run, keeper);
         else if (run is { AgentToPrepare: { } agent, PerformsAction: true }) PreparePromotion(run, agent);
@@ -263,7 +263,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             if (isDone) run.AgentToPrepare = null;
             var code = _world.Simulation.Now < run.Deadline ? EndedCode : TimedOutCode;
             _world.Simulation.Schedule(
-                isDone ? 0 : RetryPauseTicks, new ScheduledEvent(this, code, _node.IncarnationCount, Number: 0, run));
+                isDone ? 0 : RetryPauseTicks,
+                new ScheduledEvent(this, code, _node.SimulatedIncarnation, Number: 0, run));
         });
     }
 
@@ -273,7 +274,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     /// </summary>
     private void ScheduleWriteTimeout(AgentRun run) => _world.Simulation.Schedule(
         Math.Max(0, run.Deadline - _world.Simulation.Now),
-        new ScheduledEvent(this, WritesOverdueCode, _node.IncarnationCount, Number: 0, run));
+        new ScheduledEvent(this, WritesOverdueCode, _node.SimulatedIncarnation, Number: 0, run));
 
     private void OnWritesOverdue(AgentRun run)
     {
@@ -285,7 +286,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     /// <summary>Asks the keeper for the promotion, and waits for its exit code or the action's timeout.</summary>
     private void AwaitElection(AgentRun run, SimKeeper keeper)
     {
-        var timeout = new ScheduledEvent(this, TimedOutCode, _node.IncarnationCount, Number: 0, run);
+        var timeout = new ScheduledEvent(this, TimedOutCode, _node.SimulatedIncarnation, Number: 0, run);
         _running.Add(run);
         _world.Simulation.Schedule(Math.Max(0, run.Deadline - _world.Simulation.Now), timeout);
         keeper.BeginPromotion(
@@ -318,7 +319,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             return;
         }
 
-        var isRunning = _world.Truth.Copies.IsRunning(run.Call.Definition, _node.Id);
+        var isRunning = _world.Truth.RunningParameters.IsRunning(run.Call.Definition, _node.Id);
         if (run.Call.Action == AgentAction.Monitor)
         {
             FinishMonitor(run, isRunning);
@@ -383,7 +384,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
 
         _running.Add(run);
         _world.Simulation
-            .Schedule(StartPollTicks, new ScheduledEvent(this, PollStartCode, _node.IncarnationCount, Number: 0, run));
+            .Schedule(
+                StartPollTicks, new ScheduledEvent(this, PollStartCode, _node.SimulatedIncarnation, Number: 0, run));
     }
 
     /// <summary>
@@ -402,13 +404,13 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         {
             case AgentAction.Start:
                 _world.Truth.Replication(run.Call.Resource)?.OnStarting(_node.Id, run.Call.Definition);
-                _world.Truth.Copies.Start(run.Call.Definition, _node.Id);
+                _world.Truth.RunningParameters.Start(run.Call.Definition, _node.Id);
                 break;
             case AgentAction.Promote:
                 _world.Truth.OnPromoted(run.Call.Resource, _node.Id);
                 break;
             case AgentAction.Reload:
-                _world.Truth.Copies.Reload(run.Call.Definition, _node.Id);
+                _world.Truth.RunningParameters.Reload(run.Call.Definition, _node.Id);
                 break;
             case AgentAction.MigrateTo or AgentAction.MigrateFrom or AgentAction.Notify:
                 // Only MigrateTo has a Migration. The other two actions change nothing.
@@ -424,7 +426,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
                 break;
             // A stop. A monitor never gets here.
             default:
-                _world.Truth.Copies.Stop(run.Call.Definition, _node.Id);
+                _world.Truth.RunningParameters.Stop(run.Call.Definition, _node.Id);
                 break;
         }
     }
@@ -545,17 +547,18 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
                 && _failedResources.Contains(resource.Index);
         var isDeclined = run.Keeper is not null && exitCode == DatabaseSettings.DeclinedExitCode;
         var isExpectedCode = reportsRunning || isDeclined || isKnownFailure || (isProbe && exitCode == NotRunning);
-        var isExpected = outcome == AgentOutcome.Exited && isExpectedCode;
+        var isExpectedResult = outcome == AgentOutcome.Exited && isExpectedCode;
 
-        _world.CoverageCounter.OnActionEnded(_node.Id, run.Call, outcome, isExpected, reportsRunning);
-        if (!isExpected) _world.Truth.OnActionFailed(run.Call, _node.Id, outcome, exitCode);
-        if (!isExpected) _failedResources.Add(resource.Index);
+        _world.CoverageCounter.OnActionEnded(_node.Id, run.Call, outcome, isExpectedResult, reportsRunning);
+        if (!isExpectedResult) _world.Truth.OnActionFailed(run.Call, _node.Id, outcome, exitCode);
+        if (!isExpectedResult) _failedResources.Add(resource.Index);
         else if (run.Call.Action == AgentAction.Start) _failedResources.Remove(resource.Index);
 
         // Tell the test oracle whether the node now knows the true state. An agent that has done its work reports that
         // state. A faulty agent misleads the node if its exit code looks like a real result: an expected code, or any
         // code of a probe other than a general error.
-        var isMisleading = outcome == AgentOutcome.Exited && (isExpected || (isProbe && exitCode != GeneralError));
+        var isMisleading =
+            outcome == AgentOutcome.Exited && (isExpectedResult || (isProbe && exitCode != GeneralError));
         if (run.PerformsAction && run.Call.Action != AgentAction.Notify)
             _world.Truth.OnStateReported(resource.Index, _node.Id, isProbe);
         else if (!run.PerformsAction && isMisleading)
@@ -565,7 +568,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         // The digest stands for the reply in the hash of the run.
         var digest = (ulong)outcome << 32 | (uint)exitCode;
         _world.Simulation.Schedule(
-            delay: 0, new ScheduledEvent(_node, NodeInput.Reply, _node.IncarnationCount, run.Component, reply, digest));
+            delay: 0,
+            new ScheduledEvent(_node, NodeInput.Reply, _node.SimulatedIncarnation, run.Component, reply, digest));
 
         // If the daemon watches the resource's process directly, let that simulated process follow the action.
         if (!SimResourceProcess.IsNeeded(resource)) return;

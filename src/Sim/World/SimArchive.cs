@@ -46,12 +46,12 @@ internal sealed class SimArchive
     /// </summary>
     public SimWal? FindLatest(ulong system, int timeline, SimWal? local)
     {
-        var archived = _ranges.Select(each => each.Wal)
+        var candidates = _ranges.Select(each => each.Wal)
             .Where(each => each.Timeline.System == system && each.Timeline.Number <= timeline).ToList();
-        if (archived.Count == 0) return null;
+        if (candidates.Count == 0) return null;
         if (local is { } localWal && localWal.Timeline.System == system && localWal.Timeline.Number <= timeline)
-            archived.Add(localWal);
-        return archived.MaxBy(each => each.Position.Rank);
+            candidates.Add(localWal);
+        return candidates.MaxBy(each => each.Position.Rank);
     }
 
     /// <summary>
@@ -64,10 +64,10 @@ internal sealed class SimArchive
         if (archived.Count == 0) return null;
         // Start at the base backup. Each range that begins without a gap extends the replay, as far as it agrees with
         // the target history.
-        var end = archived.Min(each => each.From);
+        var replayedUpTo = archived.Min(each => each.From);
         foreach (var range in archived.Concat(unarchived).OrderBy(each => each.From))
-            if (range.SegmentStart <= end)
-                end = Math.Max(end, range.Wal.CommonPrefixLength(target));
-        return target.UpTo(end);
+            if (range.SegmentStart <= replayedUpTo)
+                replayedUpTo = Math.Max(replayedUpTo, range.Wal.CommonPrefixLength(target));
+        return target.UpTo(replayedUpTo);
     }
 }

@@ -13,7 +13,7 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class SimClients : IClients
 {
-    private readonly SortedDictionary<ulong, IClient> _clients = [];
+    private readonly SortedDictionary<ulong, IClient> _singleCallClients = [];
     private readonly SortedDictionary<ulong, SimConnection> _connections = [];
     private ulong _lastSessionId;
 
@@ -26,7 +26,7 @@ internal sealed class SimClients : IClients
     public ClientCall Connect(IClient client)
     {
         _lastSessionId++;
-        _clients.Add(_lastSessionId, client);
+        _singleCallClients.Add(_lastSessionId, client);
         return new ClientCall(_lastSessionId, Number: 1);
     }
 
@@ -49,13 +49,13 @@ internal sealed class SimClients : IClients
     }
 
     /// <summary>Removes a client that wants no more answers.</summary>
-    public void Disconnect(ClientCall call) => _clients.Remove(call.Session);
+    public void Disconnect(ClientCall call) => _singleCallClients.Remove(call.Session);
 
     /// <summary>Ends all calls and connections, because the daemon has ended.</summary>
     public void OnDaemonEnded()
     {
-        IClient[] remainingClients = [.. _clients.Values];
-        _clients.Clear();
+        IClient[] remainingClients = [.. _singleCallClients.Values];
+        _singleCallClients.Clear();
         LossCount += remainingClients.Length + _connections.Count;
         foreach (var client in remainingClients) client.OnEnded();
         foreach (var connection in _connections.Values) connection.Close();
@@ -65,15 +65,15 @@ internal sealed class SimClients : IClients
     void IClients.Tell(Kernel.Answered answered, Standing standing)
     {
         var (call, answer, isLast) = answered;
-        if (isLast && IsLoss(answer) && _clients.ContainsKey(call.Session)) LossCount++;
-        if (_clients.TryGetValue(call.Session, out var client)) client.OnAnswer(answer, isLast);
+        if (isLast && IsLoss(answer) && _singleCallClients.ContainsKey(call.Session)) LossCount++;
+        if (_singleCallClients.TryGetValue(call.Session, out var client)) client.OnAnswer(answer, isLast);
         else if (_connections.TryGetValue(call.Session, out var connection)) connection.Deliver(answered, standing);
     }
 
     /// <summary>Ends a call as lost, because the node's disk stalled for too long to deliver its answer.</summary>
     void IClients.Lose(ClientCall call)
     {
-        if (_clients.Remove(call.Session, out var client))
+        if (_singleCallClients.Remove(call.Session, out var client))
         {
             client.OnEnded();
             LossCount++;

@@ -142,16 +142,16 @@ internal sealed class SimClusterCopy(World world, NodeId self, ClusterConfigurat
         if (_isSwitchedOff) return;
         switch (call)
         {
-            case ArbiterCall { Arbiter.Host: var host } specificCall when IsReachable(host):
+            case ArbiterCall { Arbiter.Host: var host } typedCall when IsReachable(host):
                 Witnesses.GetArbiter(host).Receive(
-                    new ArbiterCaller(cluster.Name, self), specificCall.Request,
+                    new ArbiterCaller(cluster.Name, self), typedCall.Request,
                     (answer, why) => SendReply(new ArbiterReply(call.Id, answer, why)));
                 break;
             case ArbiterCall:
                 SendReply(new ArbiterReply(call.Id, Answer: null, timeoutReason));
                 break;
-            case QuorumDiskCall { Device: var path } specificCall:
-                SendReply(IsReachable(path) ? CallQuorumDisk(specificCall) : new QuorumDiskReply(
+            case QuorumDiskCall { Device: var path } typedCall:
+                SendReply(IsReachable(path) ? CallQuorumDisk(typedCall) : new QuorumDiskReply(
                     call.Id, Identity: 0, Sectors: [], timeoutReason));
                 break;
             default:

@@ -45,9 +45,9 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         // This call has no reply. Outsiders are learners and removed nodes, which the cluster file does not list.
         if (call is ReachOutsiders outsiders)
         {
-            node.Program.Outsiders = outsiders.Nodes.Aggregate(NodeSet.Empty, (nodes, each) => nodes + each.Id);
-            node.Program.AcceptsStrangers = outsiders.AcceptsStrangers;
-            node.Program.RetiredKeys = outsiders.Keys;
+            node.Installation.Outsiders = outsiders.Nodes.Aggregate(NodeSet.Empty, (nodes, each) => nodes + each.Id);
+            node.Installation.AcceptsStrangers = outsiders.AcceptsStrangers;
+            node.Installation.RetiredKeys = outsiders.Keys;
             return;
         }
 
@@ -64,7 +64,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         // These calls touch files, so HandleEvent carries them out later, subject to the disk's faults.
         if (call is InstallRevision or KeepEvidence or PrepareRevision or TryFile or KeyCall)
         {
-            world.Simulation.Schedule(duration, new(this, Code: 0, node.IncarnationCount, component, call));
+            world.Simulation.Schedule(duration, new(this, Code: 0, node.SimulatedIncarnation, component, call));
             return;
         }
 
@@ -75,7 +75,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
 
     /// <summary>Returns a copy of the file as it is on this machine.</summary>
     public SimFile CreateCopy() => world.FileRegistry.Add(
-        node.Program.File, world.FileRegistry.RecipeOf(node.Program.File) with { Keys = node.Keys.InUse });
+        node.Installation.File, world.FileRegistry.RecipeOf(node.Installation.File) with { Keys = node.Keys.InUse });
 
     /// <summary>
     /// Installs the file that adds this node, as an operator would. To the node it looks like a file edited by hand.
@@ -83,7 +83,8 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
     public void Provision(SimFile file)
     {
         // An empty text marks a file that was edited by hand.
-        node.Program.File = file.Cluster with { Agreed = new AgreedText(node.Program.File.Agreed.Number, Text: "") };
+        node.Installation.File =
+            file.Cluster with { Agreed = new AgreedText(node.Installation.File.Agreed.Number, Text: "") };
         node.Keys.InstallKeys(file.KeyFiles);
         if (!node.IsRunning) return;
         node.StopDaemon("is restarted with the file that adds it");
@@ -98,14 +99,15 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         while (_stalledCalls.TryDequeue(out var call)) world.Simulation.Schedule(delay: 0, call);
 
         // If the disk works again, the running file now replaces the older one on it.
-        if (node is { IsRunning: true, Disk.Error: "", Program.StaleFileOnDisk: not null })
+        if (node is { IsRunning: true, Disk.Error: "", Installation.StaleFileOnDisk: not null })
             SetStaleFileOnDisk(fileOnDisk: null);
     }
 
     /// <summary>Carries out a scheduled call that touches files, unless the daemon has restarted since.</summary>
-    public void HandleEvent(in ScheduledEvent occurrence)
+    public void HandleEvent(in ScheduledEvent scheduledEvent)
     {
-        if (occurrence.Incarnation != node.IncarnationCount || occurrence.Content is not ConfigurationCall call) return;
+        if (scheduledEvent.Incarnation != node.SimulatedIncarnation
+            || scheduledEvent.Content is not ConfigurationCall call) return;
         var fault = node.Disk.Fault;
 
         // The call fails if the file cannot be accessed, or if the new file names a key that the machine lacks.
@@ -118,28 +120,29 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
 
         if (fault == DiskFaultKind.ConfigStall)
         {
-            _stalledCalls.Enqueue(occurrence);
+            _stalledCalls.Enqueue(scheduledEvent);
             return;
         }
 
         switch (call)
         {
             case KeepEvidence evidence:
-                StoreEvidence(evidence, occurrence);
+                StoreEvidence(evidence, scheduledEvent);
                 break;
             case KeyCall key:
-                SendReply(occurrence, new KeyReply(call.Id, node.Keys.RunRotationStep(key.Step, error)));
+                SendReply(scheduledEvent, new KeyReply(call.Id, node.Keys.RunRotationStep(key.Step, error)));
                 break;
             case TryFile:
-                SendReply(occurrence, new FileTried(call.Id, error));
+                SendReply(scheduledEvent, new FileTried(call.Id, error));
                 break;
             case InstallRevision install:
                 // With MayWriteLater, the node runs the revision even if it cannot write it now.
-                if (error != "" && !install.MayWriteLater) SendReply(occurrence, new RevisionInstalled(call.Id, error));
-                else Install(install, occurrence);
+                if (error != "" && !install.MayWriteLater)
+                    SendReply(scheduledEvent, new RevisionInstalled(call.Id, error));
+                else Install(install, scheduledEvent);
                 break;
             default: // PrepareRevision
-                SendReply(occurrence, new RevisionPrepared(call.Id, error));
+                SendReply(scheduledEvent, new RevisionPrepared(call.Id, error));
                 break;
         }
     }
@@ -168,8 +171,8 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         world.Report(node.Id, new Told("reconfigure", $"applies change {next.Agreed.Number} of the configuration"));
         // Tell the test oracle that the configuration has changed.
         world.Truth.ChangedAspects |= Aspect.Scenario;
-        var fileOnDisk = node.Program.StaleFileOnDisk ?? node.Program.File;
-        node.Program.File = next;
+        var previousFileOnDisk = node.Installation.StaleFileOnDisk ?? node.Installation.File;
+        node.Installation.File = next;
         node.Keys.InUse = install.File.KeyFiles;
         node.FenceAgents.PersistAgentScopes();
         if (install.IsLive)
@@ -186,8 +189,8 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
             node.StartDaemon();
         }
 
-        node.Program.File = node.Program.File with { Agreed = revisionWithoutNewFlag.Agreed };
-        if (install.MayWriteLater && node.Disk.Error != "") SetStaleFileOnDisk(fileOnDisk);
+        node.Installation.File = node.Installation.File with { Agreed = revisionWithoutNewFlag.Agreed };
+        if (install.MayWriteLater && node.Disk.Error != "") SetStaleFileOnDisk(previousFileOnDisk);
     }
 
     /// <summary>
@@ -197,7 +200,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
     {
         var state = fileOnDisk is null ? FileState.Same : FileState.Unwritten;
         node.Schedule(delay: 0, NodeInput.Command, number: 0, new FileCompared("cluster.yaml", state));
-        node.Program.StaleFileOnDisk = fileOnDisk;
+        node.Installation.StaleFileOnDisk = fileOnDisk;
     }
 
     private void StoreEvidence(KeepEvidence call, in ScheduledEvent occurrence)
@@ -214,7 +217,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
             return;
         }
 
-        node.Program.Evidence = call.Evidence;
+        node.Installation.Evidence = call.Evidence;
         if (!call.DropsRevision)
         {
             SendReply(occurrence, new EvidenceKept(call.Id));
@@ -222,7 +225,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         }
 
         // The node's revision is of another history. The file stays, but no longer counts as an agreed revision.
-        node.Program.File = node.Program.File with { Agreed = AgreedText.None };
+        node.Installation.File = node.Installation.File with { Agreed = AgreedText.None };
         node.StopDaemon("drops the revision of another history, and starts again");
         node.StartDaemon();
     }
@@ -231,7 +234,8 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
     {
         ParseFile parse => CreateParseReply(call, world.FileRegistry.Find(parse.Content)),
         ParseRevision parse => CreateParseReply(call, world.FileRegistry.Find(parse.Revision.Text)),
-        ReadStartFile => CreateParseReply(call, world.FileRegistry.Find(node.Program.File.Agreed.Text) ?? CreateCopy()),
+        ReadStartFile =>
+            CreateParseReply(call, world.FileRegistry.Find(node.Installation.File.Agreed.Text) ?? CreateCopy()),
         InspectChange inspect =>
             new ChangeInspected(
                 call.Id, ParameterErrors: [],
@@ -244,6 +248,6 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
 
     private FileParsed CreateParseReply(ConfigurationCall call, SimFile? file) => file is null
         ? new(call.Id, File: null, ["that is no cluster file"])
-        : new(call.Id, file with { Cluster = node.FenceAgents.ApplyAgentScopes(file.Cluster, node.Program.File) },
+        : new(call.Id, file with { Cluster = node.FenceAgents.ApplyAgentScopes(file.Cluster, node.Installation.File) },
             Errors: []);
 }

@@ -79,11 +79,11 @@ internal sealed class SimConnection(World world, SimNode node, ProgramCalls call
     /// <summary>
     /// Handles the read timeout: disconnects a client that has read nothing while answers were waiting.
     /// </summary>
-    public void HandleEvent(in ScheduledEvent occurrence)
+    public void HandleEvent(in ScheduledEvent scheduledEvent)
     {
         _isReadTimerRunning = false;
         // The timer carries the read count from when it was started.
-        var hasReadNothing = _readCount == occurrence.Number;
+        var hasReadNothing = _readCount == scheduledEvent.Number;
         if (hasReadNothing && HasQueuedAnswers) Close();
         else FillSocket();
     }

@@ -93,17 +93,17 @@ internal sealed class SimDatabase(World world, int resource, bool isSynchronous)
     public void Refresh()
     {
         AccountForWrites();
-        var awake = NodeSet.Empty;
+        var runningNodes = NodeSet.Empty;
         foreach (var node in world.Truth.Resource(resource).ActiveOn)
             if (!world.Nodes[node.Index].IsSuspended)
-                awake += node;
-        var primaries = world.Truth.Promotion(resource).ActiveOn & awake;
+                runningNodes += node;
+        var primaries = world.Truth.Promotion(resource).ActiveOn & runningNodes;
         foreach (var copy in _copies) copy.Streaming = NodeSet.Empty;
         _writablePrimaries = NodeSet.Empty;
         foreach (var primary in primaries)
         {
             var copy = _copies[primary.Index];
-            foreach (var standby in awake - primaries)
+            foreach (var standby in runningNodes - primaries)
                 if (world.Network.AreConnected(primary, standby))
                     copy.Streaming += standby;
             // A synchronous primary accepts writes only while all its successors stream.

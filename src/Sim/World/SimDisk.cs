@@ -141,16 +141,16 @@ internal sealed class SimDisk : IDisk, IWorldPart
 
     public void Delete(long sequence, RecordRange range) => EnqueueWrite(sequence, StoreChange.Delete(range));
 
-    public void HandleEvent(in ScheduledEvent occurrence)
+    public void HandleEvent(in ScheduledEvent scheduledEvent)
     {
-        if (occurrence.Code == CacheDrainedCode)
+        if (scheduledEvent.Code == CacheDrainedCode)
         {
-            if (occurrence.Incarnation == _cacheGeneration && _volatileCache.TryDequeue(out var cachedWrite))
+            if (scheduledEvent.Incarnation == _cacheGeneration && _volatileCache.TryDequeue(out var cachedWrite))
                 _image.Append(cachedWrite.Change);
             return;
         }
 
-        if (occurrence.Incarnation != _syncGeneration) return;
+        if (scheduledEvent.Incarnation != _syncGeneration) return;
 
         // The sync has ended. It fails if the disk is broken, or has no space for the write.
         if (_fault is DiskFaultKind.Full or DiskFaultKind.Eio || !Space.TrySpend(_pendingWrites.Peek().Change.Length))
@@ -194,7 +194,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
         _fault = kind;
         _drainDelay = duration;
         Latency = kind == DiskFaultKind.Slow ? duration : _world.Options.DiskLatency;
-        if (kind != DiskFaultKind.LoseSync) DrainCache(_volatileCache.Count);
+        if (kind != DiskFaultKind.LoseSync) PersistCachePrefix(_volatileCache.Count);
 
         // Cancel the sync that is under way, and start it again under the new fault.
         _syncGeneration++;
@@ -237,7 +237,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
     {
         _syncGeneration++;
         _isSyncing = false;
-        DrainCache(_volatileCache.Count);
+        PersistCachePrefix(_volatileCache.Count);
         while (_pendingWrites.TryDequeue(out var pending)) _image.Append(pending.Change);
         _waitingBytes = 0;
     }
@@ -263,7 +263,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
     /// <summary>Handles a loss of power: only a random prefix of the unsynced cache survives.</summary>
     public void OnPowerLost()
     {
-        if (_volatileCache.Count > 0) DrainCache(_faultRandom.Below(_volatileCache.Count + 1));
+        if (_volatileCache.Count > 0) PersistCachePrefix(_faultRandom.Below(_volatileCache.Count + 1));
     }
 
     /// <summary>Reads the records that the next incarnation finds.</summary>
@@ -312,7 +312,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
     /// <summary>
     /// Persists the first <paramref name="writesToPersist"/> writes of the cache, and discards the rest.
     /// </summary>
-    private void DrainCache(long writesToPersist)
+    private void PersistCachePrefix(long writesToPersist)
     {
         _cacheGeneration++;
         for (; writesToPersist > 0; writesToPersist--)

@@ -70,16 +70,16 @@ internal sealed class SimDiskSpace(World world, SimNode node, RandomSource rando
         if (!Measurement.IsRoomy) SendMeasurement();
     }
 
-    public void HandleEvent(in ScheduledEvent occurrence)
+    public void HandleEvent(in ScheduledEvent scheduledEvent)
     {
-        if (occurrence.Code == MeasureCode)
+        if (scheduledEvent.Code == MeasureCode)
         {
             SendMeasurement();
             return;
         }
 
         // The event is HalfReserveSpentCode. Its Incarnation field holds the fault generation that has scheduled it.
-        var isForCurrentFault = occurrence.Incarnation == _faultGeneration;
+        var isForCurrentFault = scheduledEvent.Incarnation == _faultGeneration;
         if (isForCurrentFault) SpendReserve(Math.Max(0, _reserveBytes - HalfReserveBytes));
     }
 

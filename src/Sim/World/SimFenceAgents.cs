@@ -70,7 +70,7 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
         // A disk with an error stores nothing.
         if (node.Disk.Error == "")
             _storedUnfencingAgents =
-                (node.Disk.ReplacementCount, [.. AgentScopes.GetUnfencingAgents(node.Program.File)]);
+                (node.Disk.ReplacementCount, [.. AgentScopes.GetUnfencingAgents(node.Installation.File)]);
     }
 
     /// <summary>
@@ -80,11 +80,11 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
     public void RecordPeerReport(string agent) => _reportedByPeers.Add(agent);
 
     /// <summary>Retries the agents whose meta-data could not be read.</summary>
-    public void HandleEvent(in ScheduledEvent occurrence)
+    public void HandleEvent(in ScheduledEvent scheduledEvent)
     {
         // Ignore a retry that an earlier incarnation of the node has scheduled.
-        if (occurrence.Incarnation != node.IncarnationCount) return;
-        var assumedPowerSwitches = node.Program.File.Fencing
+        if (scheduledEvent.Incarnation != node.SimulatedIncarnation) return;
+        var assumedPowerSwitches = node.Installation.File.Fencing
             .Where(device => AgentScopes.IsAssumedPowerSwitch(device) && _failedAgents.Contains(device.Agent));
         if (node.IsRunning && !node.IsFrozen
             && assumedPowerSwitches.Any(device => GetAbilities(device, acceptsCachedFailure: false).Unfences))
@@ -96,7 +96,7 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
 
         // No call waits for these retries, so their hangs delay nothing.
         _hangTicks = 0;
-        world.Simulation.Schedule(NextRetryDelay(), occurrence);
+        world.Simulation.Schedule(NextRetryDelay(), scheduledEvent);
     }
 
     /// <summary>
@@ -134,7 +134,7 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
         _storedUnfencingAgents.Disk == node.Disk.ReplacementCount
             && _storedUnfencingAgents.Agents.Contains(device.Agent);
 
-    private long NextRetryDelay() => AgentScopes.GetRetryDelay(node.Program.File, _retryCount++).Ticks;
+    private long NextRetryDelay() => AgentScopes.GetRetryDelay(node.Installation.File, _retryCount++).Ticks;
 
     /// <summary>
     /// Returns the file as an operator wrote it. The simulator's version is annotated with what the devices really
@@ -163,7 +163,7 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
         // The first failure starts the retries.
         var isNewFailure = _failedAgents.Add(device.Agent);
         if (isNewFailure && _failedAgents.Count == 1)
-            world.Simulation.Schedule(NextRetryDelay(), new ScheduledEvent(this, Code: 0, node.IncarnationCount));
+            world.Simulation.Schedule(NextRetryDelay(), new ScheduledEvent(this, Code: 0, node.SimulatedIncarnation));
         _random ??= new RandomSource(world.Choices, "meta-data", world.Configuration.NameOf(node.Id));
         var faultTicks = _random.Value.Draw(fault.Duration);
         _hangTicks = Math.Max(_hangTicks, Math.Min(MaxHangTicks, faultTicks));

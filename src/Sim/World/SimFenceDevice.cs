@@ -24,7 +24,7 @@ internal sealed class SimFenceDevice : IWorldPart
         SpanDistribution.Uniform(TimeSpan.FromMilliseconds(1), TimeSpan.FromMilliseconds(20));
 
     /// <summary>The duration of a health check. It is fixed, so that the check consumes no random choices.</summary>
-    private static readonly TimeSpan CheckDuration = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan HealthCheckDuration = TimeSpan.FromMilliseconds(10);
 
     private readonly World _world;
     private readonly int _index;
@@ -163,10 +163,10 @@ internal sealed class SimFenceDevice : IWorldPart
 
     public bool HasReportedCut(NodeId node) => _nodesReportedCut.Contains(node);
 
-    public void HandleEvent(in ScheduledEvent occurrence)
+    public void HandleEvent(in ScheduledEvent scheduledEvent)
     {
-        if (occurrence.Content is not FenceSession session || !_queue.Contains(session)) return;
-        if (occurrence.Code == CompletedCode) CompleteSession(session);
+        if (scheduledEvent.Content is not FenceSession session || !_queue.Contains(session)) return;
+        if (scheduledEvent.Code == CompletedCode) CompleteSession(session);
         else OnSessionTimeout(session);
     }
 
@@ -223,7 +223,8 @@ internal sealed class SimFenceDevice : IWorldPart
             reply = reply with { Reader = _pillDisk.GetRegisteredReader(session, fault) };
         var answer = new ScheduledEvent(
             session.Requester, NodeInput.Reply, session.Incarnation, session.Component, reply, (ulong)reply.Outcome);
-        _world.Simulation.Schedule(session.Delay + (isSilent ? session.Call.Timeout : CheckDuration).Ticks, answer);
+        _world.Simulation
+            .Schedule(session.Delay + (isSilent ? session.Call.Timeout : HealthCheckDuration).Ticks, answer);
     }
 
     /// <summary>Returns an ordinary device's reply to a health check: an error, or the target's power state.</summary>
@@ -238,7 +239,7 @@ internal sealed class SimFenceDevice : IWorldPart
 
         // A miswired device reports the state of another node, and a lying device always reports "off".
         var target = session.Call.Target;
-        var observedNode = fault == DeviceFaultKind.WrongOutlet ? MiswiredNodeFor(target) : target;
+        var observedNode = fault == DeviceFaultKind.WrongOutlet ? GetMiswiredNode(target) : target;
         var reportsOn = fault != DeviceFaultKind.Lie && IsSwitchedOn(_world.Nodes[observedNode.Index]);
         return new PowerReply(id, reportsOn ? PowerOutcome.On : PowerOutcome.Off, Reason: "");
     }
@@ -309,7 +310,7 @@ internal sealed class SimFenceDevice : IWorldPart
 
         var requestedTarget = session.Call.Target;
         var target = _world.Nodes[session.Fault == DeviceFaultKind.WrongOutlet
-            ? MiswiredNodeFor(requestedTarget).Index
+            ? GetMiswiredNode(requestedTarget).Index
             : requestedTarget.Index];
         // A node that is fenced from the storage cannot fence another.
         if (LeavesPower && session.Call.Action == PowerAction.Off && HasCut(session.Requester.Id))
@@ -324,7 +325,7 @@ internal sealed class SimFenceDevice : IWorldPart
             DeviceFaultKind.Error =>
                 new PowerReply(id, PowerOutcome.Failed, session.Step.Refusal ?? "the device reports an error"),
             DeviceFaultKind.Partial => new PowerReply(id, PowerOutcome.Failed, "the connection to the device broke"),
-            DeviceFaultKind.Lie => new PowerReply(id, SuccessOutcomeOf(session.Call.Action), Reason: ""),
+            DeviceFaultKind.Lie => new PowerReply(id, GetSuccessOutcome(session.Call.Action), Reason: ""),
             _ => new PowerReply(id, IsSwitchedOn(target) ? PowerOutcome.On : PowerOutcome.Off, Reason: ""),
         });
         RemoveSession(session);
@@ -341,7 +342,7 @@ internal sealed class SimFenceDevice : IWorldPart
             || _world.Network.Cables.Unplugged.Contains(session.Requester.Id);
         SendReply(session, fails
             ? new PowerReply(session.Call.Id, PowerOutcome.Failed, session.Step.Refusal ?? "the heuristic has failed")
-            : new PowerReply(session.Call.Id, SuccessOutcomeOf(session.Call.Action), Reason: ""));
+            : new PowerReply(session.Call.Id, GetSuccessOutcome(session.Call.Action), Reason: ""));
         RemoveSession(session);
     }
 
@@ -391,7 +392,7 @@ internal sealed class SimFenceDevice : IWorldPart
 
     // Returns the node on the wrong outlet: the device's next target, wrapping around. It is always the same node, as
     // with a miswired cable.
-    private NodeId MiswiredNodeFor(NodeId requestedTarget)
+    private NodeId GetMiswiredNode(NodeId requestedTarget)
     {
         var targets = _world.Configuration.Fencing[_index].Targets;
         NodeId? first = null;
@@ -415,14 +416,14 @@ internal sealed class SimFenceDevice : IWorldPart
         if (session.IsAnswered) return;
         session.IsAnswered = true;
         reply = reply with { IsStateless = session.Step.IsStateless, ForbidsOn = session.Step.ForbidsOn };
-        if (!session.Call.Device.IsHeuristic) ReportOutcome(session, reply.Outcome);
+        if (!session.Call.Device.IsHeuristic) RecordReportedOutcome(session, reply.Outcome);
         var answer = new ScheduledEvent(
             session.Requester, NodeInput.Reply, session.Incarnation, session.Component, reply, (ulong)reply.Outcome);
         _world.Simulation.Schedule(_random.Draw(ReplyLatency), answer);
     }
 
     /// <summary>Records in the ground truth what the device has told the requester.</summary>
-    private void ReportOutcome(FenceSession session, PowerOutcome outcome)
+    private void RecordReportedOutcome(FenceSession session, PowerOutcome outcome)
     {
         if (session.Call.Action == PowerAction.Off)
         {
@@ -472,6 +473,6 @@ internal sealed class SimFenceDevice : IWorldPart
         if (wasFirst && _queue.Count > 0) StartSession(_queue[0]);
     }
 
-    private static PowerOutcome SuccessOutcomeOf(PowerAction action) =>
+    private static PowerOutcome GetSuccessOutcome(PowerAction action) =>
         action == PowerAction.On ? PowerOutcome.On : PowerOutcome.Off;
 }

@@ -115,7 +115,7 @@ internal sealed class FenceSession(SimNode requester, int component, PowerCall c
     public SimNode Requester { get; } = requester;
 
     /// <summary>The incarnation of the daemon that asked; the answer is for no other.</summary>
-    public int Incarnation { get; } = requester.IncarnationCount;
+    public int Incarnation { get; } = requester.SimulatedIncarnation;
 
     /// <summary>The index of the daemon's component that made the call, and that receives the answer.</summary>
     public int Component { get; } = component;

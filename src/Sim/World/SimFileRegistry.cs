@@ -91,9 +91,10 @@ internal sealed class SimFileRegistry(ClusterConfiguration initialCluster)
     public SimFile Add(
         ClusterConfiguration cluster, FileRecipe recipe, Action<ClusterConfiguration>? onApplied = null, int length = 0)
     {
-        var name = _files.Count.ToString("D6", CultureInfo.InvariantCulture);
-        var content = new Payload(Encoding.ASCII.GetBytes(name));
-        _files.Add(new SimFile(content, name.PadRight(length), cluster, recipe, onApplied) { KeyFiles = recipe.Keys });
+        var indexText = _files.Count.ToString("D6", CultureInfo.InvariantCulture);
+        var content = new Payload(Encoding.ASCII.GetBytes(indexText));
+        _files.Add(
+            new SimFile(content, indexText.PadRight(length), cluster, recipe, onApplied) { KeyFiles = recipe.Keys });
         return _files[^1];
     }
 

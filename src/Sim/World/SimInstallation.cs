@@ -62,14 +62,14 @@ internal sealed class SimInstallation(World world, NodeId node) : INetwork
     public void Send(NodeSet to, Message message) => world.Network.Send(node, to, message);
 
     /// <summary>Delivers an input to the host that runs the daemon's components.</summary>
-    public void Deliver(NodeHost host, in ScheduledEvent occurrence)
+    public void Deliver(NodeHost host, in ScheduledEvent input)
     {
         // The meaning of Number depends on the input. For a message it is the sender's node index, for a timer or a
         // reply it identifies the component, and for Durable it identifies the write.
-        var number = (int)occurrence.Number;
+        var number = (int)input.Number;
 
         // For speed, match the code before the type: each test for a base class walks the event's class hierarchy.
-        switch (occurrence.Code, occurrence.Content)
+        switch (input.Code, input.Content)
         {
             // A message from the network is dropped unless the daemon accepts its sender.
             case (NodeInput.Message, Message { Channel: not Channel.Local } message):
@@ -81,7 +81,7 @@ internal sealed class SimInstallation(World world, NodeId node) : INetwork
                 host.OnAlarm(number, timer);
                 break;
             case (NodeInput.Durable, _):
-                host.OnDurable(occurrence.Number);
+                host.OnDurable(input.Number);
                 break;
             case (NodeInput.Reply, Reply reply):
                 host.OnReply(number, reply);
@@ -97,7 +97,7 @@ internal sealed class SimInstallation(World world, NodeId node) : INetwork
                 host.OnCommand(command);
                 break;
             default:
-                throw new InvariantViolation($"input {occurrence.Code} of a node has no content");
+                throw new InvariantViolation($"input {input.Code} of a node has no content");
         }
     }
 

@@ -97,7 +97,7 @@ internal sealed class SimKeeper(
     /// <summary>Whether the rules would let this copy be promoted, given the nodes on which an instance runs.</summary>
     public bool IsEligible(NodeSet running) => Settings is { } settings && _connection?.State is { } state
         && Succession.GetPromotionScore(
-            state, settings.GetAllowedNodes(Node.Program.File), running & Members, nodeId) >= 0;
+            state, settings.GetAllowedNodes(Node.Installation.File), running & Members, nodeId) >= 0;
 
     public void Start()
     {
@@ -167,9 +167,9 @@ internal sealed class SimKeeper(
     /// </summary>
     public void DropPendingStep() => _pendingStep = null;
 
-    public void HandleEvent(in ScheduledEvent occurrence)
+    public void HandleEvent(in ScheduledEvent scheduledEvent)
     {
-        if (occurrence.Number != _timerGeneration || Settings is null) return;
+        if (scheduledEvent.Number != _timerGeneration || Settings is null) return;
         replication.Refresh();
         if (_pendingStep is { } step)
         {
@@ -240,14 +240,15 @@ internal sealed class SimKeeper(
     };
 
     private CopyInput BuildInput(DatabaseSettings settings) => new(
-        settings, nodeId, settings.GetAllowedNodes(Node.Program.File), Members, _connection?.State,
+        settings, nodeId, settings.GetAllowedNodes(Node.Installation.File), Members, _connection?.State,
         Server.BuildReport(),
         Server.Details with { KillCount = _killCount, OwnsArchive = HasCheckedArchive }, _promotionId,
         Node.Now - _promotionRequestedOrDoneAt)
     {
         PromotionTimeout = Definition.StartTimeout,
         WallClockMicroseconds = world.Simulation.Now / TimeSpan.TicksPerMicrosecond,
-        NeverSyncNodes = Node.Program.File.AllNodes.Where(node => settings.IsNeverSync(Node.Program.File.NameOf(node))),
+        NeverSyncNodes =
+            Node.Installation.File.AllNodes.Where(node => settings.IsNeverSync(Node.Installation.File.NameOf(node))),
     };
 
     /// <summary>
@@ -284,7 +285,7 @@ internal sealed class SimKeeper(
     private void MarkLaggedWritesSafe(DatabaseSettings settings)
     {
         if (settings.Mode == ReplicationMode.Async && Server is { IsPrimary: true, Wal: { } wal })
-            replication.Writes.Add(wal, wal.End - (long)(settings.MaxLagBytes / SimWal.BytesPerWrite));
+            replication.Writes.RecordAcknowledged(wal, wal.End - (long)(settings.MaxLagBytes / SimWal.BytesPerWrite));
     }
 
     /// <summary>Carries out a step. Returns false if a rewind or a copy cannot begin now.</summary>
@@ -346,7 +347,7 @@ internal sealed class SimKeeper(
         {
             case CopyStep.Follow follow:
                 Server.Follow(follow.Node);
-                Report($"follows {NameOf(follow.Node)}");
+                AddTimelineEntry($"follows {NameOf(follow.Node)}");
                 break;
             case CopyStep.Check:
                 Server.Link.BeginCheck();
@@ -373,15 +374,15 @@ internal sealed class SimKeeper(
                 break;
             case CopyStep.Replace(var procedure):
                 Server.BeginReplacement(_recordAtDecision, procedure);
-                Report($"begins its {procedure.Goal.Word}");
+                AddTimelineEntry($"begins its {procedure.Goal.Word}");
                 break;
             case CopyStep.Adopt:
                 Server.AdoptNewData();
-                Report("takes the new data");
+                AddTimelineEntry("takes the new data");
                 break;
             case CopyStep.PutBack:
                 Server.RestoreSetAsideData();
-                Report("gets its former data back");
+                AddTimelineEntry("gets its former data back");
                 break;
         }
     }
@@ -389,44 +390,44 @@ internal sealed class SimKeeper(
     private void CreateDatabase()
     {
         Server.Create();
-        Report("is created");
+        AddTimelineEntry("is created");
     }
 
     private void KillServer()
     {
         StopServer(isClean: false);
         _killCount++;
-        Report("is killed");
+        AddTimelineEntry("is killed");
     }
 
     private void RenewRolledBackCopy()
     {
         Server.RenewCopyId();
-        Report("is found rolled back");
+        AddTimelineEntry("is found rolled back");
     }
 
     private void FetchArchivedWal()
     {
         Server.BeginFetch();
-        Report("fetches WAL from the archive");
+        AddTimelineEntry("fetches WAL from the archive");
     }
 
     private void ApplySyncRule(SyncRule rule)
     {
         Server.ApplySyncRule(rule);
-        Report(Describe(rule));
+        AddTimelineEntry(Describe(rule));
     }
 
     private void DeclinePromotion()
     {
         _promotionId = 0;
-        Report("declines the promotion");
+        AddTimelineEntry("declines the promotion");
         CompletePromotion(DatabaseSettings.DeclinedExitCode);
     }
 
     private void ResignAsPrimary(ResignReason reason)
     {
-        Report(reason == ResignReason.Replaced ? "is no longer the elected primary" : $"resigns: {reason}");
+        AddTimelineEntry(reason == ResignReason.Replaced ? "is no longer the elected primary" : $"resigns: {reason}");
         Node.Agents.CrashResource(resource);
     }
 
@@ -439,12 +440,12 @@ internal sealed class SimKeeper(
         if (step is CopyStep.Promote(var timeline, var rule))
         {
             replication.Writes.OnPromoted(nodeId, Server.Promote(timeline, rule), _isForced);
-            Report($"begins timeline {timeline}, and {Describe(rule)}");
+            AddTimelineEntry($"begins timeline {timeline}, and {Describe(rule)}");
         }
         else if (step is CopyStep.Resume resume)
         {
             replication.Writes.OnPromoted(nodeId, Server.Resume(resume.Rule), isForced: false);
-            Report($"resumes its timeline, and {Describe(resume.Rule)}");
+            AddTimelineEntry($"resumes its timeline, and {Describe(resume.Rule)}");
         }
 
         _promotionRequestedOrDoneAt = Node.Now;
@@ -470,7 +471,7 @@ internal sealed class SimKeeper(
     {
         if (!Server.TryBeginRepair(job, from, isFromBackup)) return false;
         var source = isFromBackup ? "a backup" : NameOf(from);
-        Report($"is {(job == CopyJob.Rewind ? "rewound" : "copied")} from {source}");
+        AddTimelineEntry($"is {(job == CopyJob.Rewind ? "rewound" : "copied")} from {source}");
         return true;
     }
 
@@ -503,5 +504,5 @@ internal sealed class SimKeeper(
 
     private string NameOf(NodeId node) => world.Configuration.NameOf(node);
 
-    private void Report(string text) => world.Report(nodeId, new Told("database", $"{Definition.Id} {text}"));
+    private void AddTimelineEntry(string text) => world.Report(nodeId, new Told("database", $"{Definition.Id} {text}"));
 }

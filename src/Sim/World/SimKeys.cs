@@ -24,7 +24,7 @@ internal sealed class SimKeys(World world, SimNode node)
     /// is called an envelope. Each incarnation has its own public key, so a restarted node cannot open an envelope that
     /// was made before the restart. MODEL: an envelope is simply the public key for which it was made.
     /// </summary>
-    private Payload PublicKey => new(BitConverter.GetBytes(node.IncarnationCount));
+    private Payload PublicKey => new(BitConverter.GetBytes(node.SimulatedIncarnation));
 
     public bool Has(string key) => _storedKeys.Contains(key);
 
@@ -63,7 +63,7 @@ internal sealed class SimKeys(World world, SimNode node)
     /// Returns the peers that cannot prove that they have one of this node's keys, given by its index in
     /// <see cref="InUse"/>.
     /// </summary>
-    public NodeSet FindPeersWithoutKey(int keyIndex) => (node.Program.File.AllNodes - node.Id).Where(peer =>
+    public NodeSet FindPeersWithoutKey(int keyIndex) => (node.Installation.File.AllNodes - node.Id).Where(peer =>
     {
         var other = world.Nodes[peer.Index];
         var isReachable = other.IsRunning && world.Network.AreConnected(node.Id, peer);
@@ -78,13 +78,13 @@ internal sealed class SimKeys(World world, SimNode node)
     }
 
     /// <summary>
-    /// Carries out one step of a key rotation. <paramref name="error"/> is why the machine cannot write its files, or
-    /// empty.
+    /// Carries out one step of a key rotation. <paramref name="writeError"/> is why the machine cannot write its files,
+    /// or empty.
     /// </summary>
-    public KeyResult RunRotationStep(KeyStep step, string error)
+    public KeyResult RunRotationStep(KeyStep step, string writeError)
     {
         // Every action except Inspect writes to the machine's files.
-        if (step.Action != KeyAction.Inspect && error != "") return new KeyResult(error, Arbiters: []);
+        if (step.Action != KeyAction.Inspect && writeError != "") return new KeyResult(writeError, Arbiters: []);
         // An envelope for another public key was made before this node restarted, so the node cannot open it.
         if (step.Action == KeyAction.Store && step.Envelope != PublicKey)
             return new KeyResult("it has restarted", Arbiters: []);
@@ -92,7 +92,7 @@ internal sealed class SimKeys(World world, SimNode node)
         if (step.Action == KeyAction.Store) _storedKeys.Add(step.File);
         if (step.Action == KeyAction.Delete && !InUse.Contains(step.File))
             _storedKeys.RemoveAll(key => key == step.File);
-        return new KeyResult(Error: "", [.. KeyRotationRound.GetArbiterAddresses(node.Program.File)], PublicKey);
+        return new KeyResult(Error: "", [.. KeyRotationRound.GetArbiterAddresses(node.Installation.File)], PublicKey);
     }
 
     private static Payload ContentOf(string key) => new(System.Text.Encoding.UTF8.GetBytes(key));
@@ -101,7 +101,7 @@ internal sealed class SimKeys(World world, SimNode node)
     /// Whether the given node has been removed from the cluster, and this node has kept a key that the removed node
     /// still uses. Such a key is called retired.
     /// </summary>
-    private bool HasRetiredKeyOf(SimNode removed) => !node.Program.File.AllNodes.Contains(removed.Id)
-        && node.Program.RetiredKeys.Any(
+    private bool HasRetiredKeyOf(SimNode removed) => !node.Installation.File.AllNodes.Contains(removed.Id)
+        && node.Installation.RetiredKeys.Any(
             each => each.Node == removed.Id && removed.Keys.InUse.Select(ContentOf).Contains(each.Key));
 }

@@ -74,7 +74,7 @@ internal sealed class SimNetwork
     {
         ref var lastEncoded = ref _lastEncodedBySender[from.Index];
         if (!ReferenceEquals(lastEncoded.Original, message))
-            lastEncoded = Encode(_world.Nodes[from.Index].Program.Level, message);
+            lastEncoded = Encode(_world.Nodes[from.Index].Installation.Level, message);
         foreach (var receiver in to) Send(from, receiver, lastEncoded);
     }
 
@@ -98,9 +98,9 @@ internal sealed class SimNetwork
     /// Returns a message as an older release decodes it, without the fields that the release does not know. The caller
     /// must not pass a message whose type the release does not know.
     /// </summary>
-    public Message DecodeAsOlderRelease(LevelRange program, Message message)
+    public Message DecodeAsOlderRelease(LevelRange releaseLevels, Message message)
     {
-        EncodeToWriter(program.Newest, message);
+        EncodeToWriter(releaseLevels.Newest, message);
         return DecodeFromWriter(message);
     }
 
@@ -301,10 +301,10 @@ internal sealed class SimNetwork
     private bool TryTransmit(NodeId from, SimWire wire, LinkQuality quality, Message original, out long wireDelay)
     {
         if (!ReferenceEquals(_messageInWriter, original))
-            EncodeToWriter(_world.Nodes[from.Index].Program.Level, original);
-        var fate = wire.Transmit(_writer.Written, quality, out wireDelay);
-        if (fate == TransmitResult.Corrupted) CorruptedCount++;
-        return fate == TransmitResult.Arrives;
+            EncodeToWriter(_world.Nodes[from.Index].Installation.Level, original);
+        var result = wire.Transmit(_writer.Written, quality, out wireDelay);
+        if (result == TransmitResult.Corrupted) CorruptedCount++;
+        return result == TransmitResult.Arrives;
     }
 
     private void Deliver(

@@ -41,7 +41,7 @@ internal sealed class SimNode : IWorldPart, IClock
     {
         _world = world;
         Id = id;
-        Program = new SimInstallation(world, id);
+        Installation = new SimInstallation(world, id);
         _random = new RandomSource(world.Choices, "node", world.Configuration.NameOf(id));
         var clock = id.Index < world.Options.Clocks.Count ? world.Options.Clocks[id.Index] : ClockModel.Right;
         // A monotonic clock is never negative, and its origin means nothing.
@@ -84,7 +84,7 @@ internal sealed class SimNode : IWorldPart, IClock
     public Stack? Stack => _host?.Stack;
 
     /// <summary>What is installed on the machine, such as its cluster file and its release's protocol levels.</summary>
-    public SimInstallation Program { get; }
+    public SimInstallation Installation { get; }
 
     public bool HasPower { get; private set; }
 
@@ -103,7 +103,7 @@ internal sealed class SimNode : IWorldPart, IClock
 
     /// <summary>
     /// The incarnation number that the daemon itself uses; zero while it does not run. The simulator's own numbering is
-    /// <see cref="IncarnationCount"/>.
+    /// <see cref="SimulatedIncarnation"/>.
     /// </summary>
     public ulong Incarnation => _host?.Incarnation ?? 0;
 
@@ -124,7 +124,7 @@ internal sealed class SimNode : IWorldPart, IClock
     /// The simulator's number for the daemon's incarnation. It is incremented whenever the daemon ends, so that the
     /// daemon's pending events are recognised as stale.
     /// </summary>
-    public int IncarnationCount { get; private set; } = 1;
+    public int SimulatedIncarnation { get; private set; } = 1;
 
     /// <summary>The digest of the message that is being handled, for the trace.</summary>
     public ulong Digest { get; private set; }
@@ -142,7 +142,7 @@ internal sealed class SimNode : IWorldPart, IClock
     /// Whether the processor is so slow that the node can detect it with its own timers: one input may take a tenth of
     /// a token or more.
     /// </summary>
-    public bool IsStarved => _inbox.ProcessingTime?.High >= Program.File.Timing.Token / 10;
+    public bool IsStarved => _inbox.ProcessingTime?.High >= Installation.File.Timing.Token / 10;
 
     /// <summary>
     /// The last incarnation of the daemon ended by leaving the cluster, and it has not started since.
@@ -163,7 +163,8 @@ internal sealed class SimNode : IWorldPart, IClock
     public void WakeAfter(TimeSpan delay, int component, Alarm timer)
     {
         var dueAt = Clock.Read(_world.Simulation.Now) + delay.Ticks;
-        _timers.Schedule(new ScheduledEvent(this, NodeInput.Timer, IncarnationCount, component, timer, (ulong)dueAt));
+        _timers.Schedule(
+            new ScheduledEvent(this, NodeInput.Timer, SimulatedIncarnation, component, timer, (ulong)dueAt));
     }
 
     /// <summary>
@@ -174,26 +175,26 @@ internal sealed class SimNode : IWorldPart, IClock
     {
         // Sign the request as a real node's local socket does, so that simulated changes appear in the audit trail.
         if (content is IAuditedRequest request) content = request.WithAuthor(new StateAuthor("uid=0", Date));
-        _world.Simulation.Schedule(delay, new ScheduledEvent(this, code, IncarnationCount, number, content));
+        _world.Simulation.Schedule(delay, new ScheduledEvent(this, code, SimulatedIncarnation, number, content));
     }
 
-    public void HandleEvent(in ScheduledEvent occurrence)
+    public void HandleEvent(in ScheduledEvent scheduledEvent)
     {
-        if (occurrence.Code == NodeInput.Boot)
+        if (scheduledEvent.Code == NodeInput.Boot)
         {
-            OnStartDue(occurrence);
+            OnStartDue(scheduledEvent);
             return;
         }
 
-        var isPacket = occurrence.Code == NodeInput.Message;
+        var isPacket = scheduledEvent.Code == NodeInput.Message;
         // Without a daemon, the kernel answers a packet with "port closed". Number is the index of the sender.
         if (_host is null && isPacket && HasBooted && !IsSuspended)
-            _world.Network.SendPortClosed(Id, new NodeId((byte)occurrence.Number));
-        var isStale = !isPacket && occurrence.Incarnation != IncarnationCount;
+            _world.Network.SendPortClosed(Id, new NodeId((byte)scheduledEvent.Number));
+        var isStale = !isPacket && scheduledEvent.Incarnation != SimulatedIncarnation;
         if (_host is null || isStale) return;
         // A suspended machine loses its packets. Any other input that has to wait is queued.
-        if (_inbox.CanHandleImmediately) Handle(_host, occurrence);
-        else if (!IsSuspended || !isPacket) _inbox.Add(occurrence);
+        if (_inbox.CanHandleImmediately) Handle(_host, scheduledEvent);
+        else if (!IsSuspended || !isPacket) _inbox.Add(scheduledEvent);
     }
 
     public void PowerOn() => PowerOn(_world.Options.BootTime);
@@ -232,7 +233,8 @@ internal sealed class SimNode : IWorldPart, IClock
         if (!HasPower || IsRunning || _suspension.TryDefer(StartDaemon)) return;
         // The daemon reads the cluster file from disk, which is stale if the last revision could not be written. It
         // asks the fence agents for their scopes, which say what each device cuts, such as power or storage.
-        Program.File = FenceAgents.ApplyAgentScopes(Program.StaleFileOnDisk ?? Program.File, running: null);
+        Installation.File =
+            FenceAgents.ApplyAgentScopes(Installation.StaleFileOnDisk ?? Installation.File, running: null);
         // If reading a fence agent's meta-data has hung, the daemon starts that much later.
         var delay = FenceAgents.ConsumeDelay();
         if (delay > 0)
@@ -247,7 +249,7 @@ internal sealed class SimNode : IWorldPart, IClock
         if (store.Fault != "")
         {
             // The attempt counts as an incarnation that has ended at once.
-            IncarnationCount++;
+            SimulatedIncarnation++;
             _world.Report(
                 Id, new PartChanged(MachinePart.Disk, $"does not start: its store is damaged: {store.Fault}"));
             return;
@@ -260,7 +262,7 @@ internal sealed class SimNode : IWorldPart, IClock
         _awaitsSpace = false;
         Clients = new SimClients { LossCount = Clients.LossCount };
         Ports ports =
-            new(this, Program, Disk, _world.FenceDevices.PortOf(Id), Agents, Clients, new SimPinger(_world, this))
+            new(this, Installation, Disk, _world.FenceDevices.PortOf(Id), Agents, Clients, new SimPinger(_world, this))
             {
                 ClusterFile = ClusterFile,
                 BootNotes = _bootNotes.ForBoot(BootCount),
@@ -272,12 +274,12 @@ internal sealed class SimNode : IWorldPart, IClock
         var stack = _world.BuildStack(Id);
         var host = new NodeHost(Id, stack, ports, _world)
         {
-            Speaks = Program.OnDaemonStarting(), Evidence = Program.Evidence,
+            Speaks = Installation.OnDaemonStarting(), Evidence = Installation.Evidence,
             IncarnationKnownToPeers = _incarnationKnownToPeers,
 
             // The seed of the daemon's random identities. It is a hash instead of a random choice, because shrinking a
             // failed run simplifies the random choices, which could make two identities equal.
-            Entropy = StableHash.Mix(StableHash.Mix(StableHash.Of($"{Id}"), (ulong)IncarnationCount), (ulong)now),
+            Entropy = StableHash.Mix(StableHash.Mix(StableHash.Of($"{Id}"), (ulong)SimulatedIncarnation), (ulong)now),
         };
         _host = host;
         _incarnationKnownToPeers = 0;
@@ -310,7 +312,7 @@ internal sealed class SimNode : IWorldPart, IClock
         _world.Exemptions.Quorums.OnNewDisk(Id, isRolledBack);
         if (kind == DiskFaultKind.Reinstalled)
         {
-            Program.Evidence = default;
+            Installation.Evidence = default;
             _world.Truth.OnReinstalled(Id);
         }
 
@@ -378,9 +380,9 @@ internal sealed class SimNode : IWorldPart, IClock
     /// <summary>Changes the rate of the clock, and reschedules all pending timers accordingly.</summary>
     public void SetClockDrift(long ppm) => _timers.SetDrift(ppm);
 
-    public void Handle(in ScheduledEvent occurrence)
+    public void Handle(in ScheduledEvent scheduledEvent)
     {
-        if (_host is not null) Handle(_host, occurrence);
+        if (_host is not null) Handle(_host, scheduledEvent);
     }
 
     /// <summary>Ends the daemon at once, and discards its queued inputs.</summary>
@@ -389,7 +391,7 @@ internal sealed class SimNode : IWorldPart, IClock
         _host?.Halt(reason);
         _host = null;
         IsPaused = false;
-        IncarnationCount++;
+        SimulatedIncarnation++;
         _inbox.Clear();
         Disk.Crash();
         Agents.OnDaemonEnded();
@@ -415,13 +417,13 @@ internal sealed class SimNode : IWorldPart, IClock
     /// Starts the daemon at the end of a boot, or for a scheduled restart. The event's <c>Incarnation</c> holds the
     /// <see cref="PowerGeneration"/>, so that a loss of power cancels it.
     /// </summary>
-    private void OnStartDue(in ScheduledEvent occurrence)
+    private void OnStartDue(in ScheduledEvent scheduledEvent)
     {
-        if (occurrence.Incarnation != PowerGeneration || !HasPower) return;
+        if (scheduledEvent.Incarnation != PowerGeneration || !HasPower) return;
         // A daemon that left for lack of disk space does not start until there is space. Check again later.
         if (_awaitsSpace && !Disk.Space.Measurement.AllowsReturn)
         {
-            _world.Simulation.Schedule(DiskMeasured.Interval.Ticks, occurrence);
+            _world.Simulation.Schedule(DiskMeasured.Interval.Ticks, scheduledEvent);
             return;
         }
 
@@ -436,11 +438,11 @@ internal sealed class SimNode : IWorldPart, IClock
         _world.Simulation.Schedule(delay, new ScheduledEvent(this, NodeInput.Boot, PowerGeneration));
     }
 
-    private void Handle(NodeHost host, in ScheduledEvent occurrence)
+    private void Handle(NodeHost host, in ScheduledEvent scheduledEvent)
     {
         // A timer's event uses its Digest field for the time at which it is due.
-        Digest = occurrence.Code == NodeInput.Timer ? 0 : occurrence.Digest;
-        Program.Deliver(host, occurrence);
+        Digest = scheduledEvent.Code == NodeInput.Timer ? 0 : scheduledEvent.Digest;
+        Installation.Deliver(host, scheduledEvent);
         EndIfHalted(host);
     }
 

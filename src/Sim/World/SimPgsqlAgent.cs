@@ -25,7 +25,7 @@ internal sealed class SimPgsqlAgent(World world, SimNode node, int resource, Sim
     // The promotion scores: of the primary, of a standby that may take over, and of a copy that must not be promoted.
     private const string PrimaryScore = "1000";
     private const string SuccessorScore = "100";
-    private const string NoScore = "-INFINITY";
+    private const string NeverPromoteScore = "-INFINITY";
 
     /// <summary>Whether this copy runs with a good status, and no other such member has more of the log.</summary>
     public bool IsPromotionCandidate
@@ -76,7 +76,7 @@ internal sealed class SimPgsqlAgent(World world, SimNode node, int resource, Sim
     private IEnumerable<AttributeValue> MarkOthersOutdated()
     {
         foreach (var other in world.Configuration.AllNodes - node.Id)
-        foreach (var change in SetStatusAndScore(other, Disconnected, NoScore))
+        foreach (var change in SetStatusAndScore(other, Disconnected, NeverPromoteScore))
             yield return change;
     }
 
@@ -89,20 +89,20 @@ internal sealed class SimPgsqlAgent(World world, SimNode node, int resource, Sim
         var isActive = world.Truth.IsPresent(resource, node.Id);
         // The agent sets its own score after an action that changes the instance, and after a probe that finds the
         // instance running. A probe is a monitor with an interval of zero.
-        var setsScore = call.Action.ChangesInstance()
+        var shouldSetScore = call.Action.ChangesInstance()
             || (isActive && call is { Action: AgentAction.Monitor, Interval.Ticks: 0 });
         if (Primaries.Contains(node.Id))
         {
             if (ReadAttribute(StatusAttributeOf(node.Id)) != Latest)
                 yield return new(StatusAttributeOf(node.Id), Latest);
-            if (setsScore) yield return new(ScoreAttributeOf(node.Id), PrimaryScore);
+            if (shouldSetScore) yield return new(ScoreAttributeOf(node.Id), PrimaryScore);
             foreach (var other in world.Configuration.AllNodes - node.Id)
             foreach (var change in UpdateStandby(other))
                 yield return change;
             yield break;
         }
 
-        if (setsScore) yield return new(ScoreAttributeOf(node.Id), NoScore);
+        if (shouldSetScore) yield return new(ScoreAttributeOf(node.Id), NeverPromoteScore);
 
         // Without a primary, the best standby raises its own score, so that the cluster promotes it.
         if (call.Action is AgentAction.Start or AgentAction.Monitor && !Primaries.Overlaps(Members)
@@ -125,7 +125,7 @@ internal sealed class SimPgsqlAgent(World world, SimNode node, int resource, Sim
             // The standby is disconnected. If it is a successor, write that status even if this node already reads it
             // as disconnected, because an earlier write of another status may still be under way.
             if (successors.Contains(standby)) yield return new(StatusAttributeOf(standby), Disconnected);
-            foreach (var change in SetStatusAndScore(standby, Disconnected, NoScore)) yield return change;
+            foreach (var change in SetStatusAndScore(standby, Disconnected, NeverPromoteScore)) yield return change;
             database.SetSuccessors(node.Id, database.SuccessorsOf(node.Id) - standby);
             yield break;
         }
@@ -134,7 +134,8 @@ internal sealed class SimPgsqlAgent(World world, SimNode node, int resource, Sim
         var isSynchronousStandby = database.IsSynchronous && (successors - standby).IsEmpty;
         if (isSynchronousStandby || !database.IsSynchronous) database.SetSuccessors(node.Id, successors + standby);
         // With several asynchronous standbys, none gets a score yet, because it is unknown which will be ahead.
-        var score = isSynchronousStandby || world.Configuration.AllNodes.Count <= 2 ? SuccessorScore : NoScore;
+        var score =
+            isSynchronousStandby || world.Configuration.AllNodes.Count <= 2 ? SuccessorScore : NeverPromoteScore;
         foreach (var change in SetStatusAndScore(standby, isSynchronousStandby ? Synchronous : Asynchronous, score))
             yield return change;
     }

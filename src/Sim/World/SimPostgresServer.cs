@@ -73,16 +73,16 @@ internal sealed class SimPostgresServer(
     private bool _wasStoppedCleanlyAsPrimary;
 
     // Whether the server runs with the higher max_connections of its data instead of the configured, lower one.
-    private bool _hasRaisedLimit;
+    private bool _usesHigherMaxConnections;
 
     // Whether the last repair job takes its data from a backup.
-    private bool _isFromBackup;
+    private bool _isRepairFromBackup;
 
     // Whether a backup has been tried, and whether a fetch has failed, since the server last streamed.
     private bool _hasTriedBackup, _hasFetchFailed;
 
     // Identifies the stage of the procedure in which the server was started; zero outside a procedure.
-    private ulong _startRound;
+    private ulong _startedInStage;
 
     // True if the server has replayed WAL while a tablespace was missing.
     private bool _hasReplayedWithoutTablespace;
@@ -137,7 +137,7 @@ internal sealed class SimPostgresServer(
     /// <summary>Whether a part of the data is out of reach or was lost, so that the copy counts as partial.</summary>
     public bool IsIncomplete =>
         _hasReplayedWithoutTablespace || HasFault(DatabaseFault.LosesTablespace)
-            || (IsDown && HasFault(DatabaseFault.CannotFlush));
+            || (IsServerDown && HasFault(DatabaseFault.CannotFlush));
 
     /// <summary>
     /// Whether a fault has changed the data since the server last started, so that its last report may be wrong.
@@ -185,15 +185,16 @@ internal sealed class SimPostgresServer(
 
     private bool IsFlushing => IsPrimary && !HasFault(DatabaseFault.CannotFlush);
 
-    private bool IsDown => _storedReport.Server == ServerState.Down;
+    private bool IsServerDown => _storedReport.Server == ServerState.Down;
 
-    private bool IsInRecovery => !IsDown && !IsPrimary;
+    private bool IsInRecovery => !IsServerDown && !IsPrimary;
 
     private bool AcceptsSessions =>
         IsPrimary || (_storedReport.Server == ServerState.Standby && !HasFault(DatabaseFault.RefusesSessions));
 
     /// <summary>Whether the WAL cannot grow, because the server is down or a standby that receives nothing.</summary>
-    private bool IsPositionFinal => IsDown || (IsInRecovery && !Link.HasReceiver && _storedReport.Job != CopyJob.Fetch);
+    private bool IsPositionFinal =>
+        IsServerDown || (IsInRecovery && !Link.HasReceiver && _storedReport.Job != CopyJob.Fetch);
 
     private bool IsReplayStuck => IsInRecovery
         && (HasFault(DatabaseFault.ReplayHangs) || HasFault(DatabaseFault.ReplayStalls) || IsDiskFull);
@@ -207,12 +208,13 @@ internal sealed class SimPostgresServer(
     /// <summary>Builds the report: the state of the data, plus the running job and the server's settings.</summary>
     public LocalCopy BuildReport() => BuildDataReport() with
     {
-        Version = version, StartedIn = _startRound, Job = Worker.Job == CopyJob.None ? _storedReport.Job : Worker.Job,
+        Version = version, StartedIn = _startedInStage,
+        Job = Worker.Job == CopyJob.None ? _storedReport.Job : Worker.Job,
         // MODEL: HasSettings means that the database has rows in unlogged tables. Only such a database resumes.
         CanResume =
-            IsDown && _wasStoppedCleanlyAsPrimary && Wal is not null && !IsIncomplete && replication.HasSettings,
+            IsServerDown && _wasStoppedCleanlyAsPrimary && Wal is not null && !IsIncomplete && replication.HasSettings,
         Facts = AcceptsSessions && replication.HasSettings
-            ? ServerFacts.None with { LowersLimits = _hasRaisedLimit }
+            ? ServerFacts.None with { LowersLimits = _usesHigherMaxConnections }
             : null,
         Level = ProtocolLevel.Newest, Room = IsDiskFull ? DiskRoom.Full : DiskRoom.Enough,
     };
@@ -258,7 +260,7 @@ internal sealed class SimPostgresServer(
     /// <summary>Restarts a cleanly stopped primary on its own timeline, without a promotion.</summary>
     public SimWal Resume(SyncRule rule)
     {
-        if (Wal is not { } wal || !IsDown || !_wasStoppedCleanlyAsPrimary || IsIncomplete)
+        if (Wal is not { } wal || !IsServerDown || !_wasStoppedCleanlyAsPrimary || IsIncomplete)
             throw new InvariantViolation("a copy resumes that was not stopped cleanly as a primary");
 
         // If another copy has more WAL on this timeline, new writes here would fork the history.
@@ -268,8 +270,8 @@ internal sealed class SimPostgresServer(
         _wasStoppedCleanlyAsPrimary = false;
 
         // As a primary, the server now runs with the configured, lower max_connections.
-        _hasRaisedLimit = false;
-        replication.IsLimitLowered = true;
+        _usesHigherMaxConnections = false;
+        replication.IsConnectionLimitLowered = true;
         return BecomePrimary(wal, rule);
     }
 
@@ -344,15 +346,15 @@ internal sealed class SimPostgresServer(
     }
 
     /// <summary>
-    /// Starts the server as a standby. <paramref name="round"/> identifies the stage of the current procedure, and is
-    /// zero outside a procedure.
+    /// Starts the server as a standby. <paramref name="procedureStage"/> identifies the stage of the current procedure,
+    /// and is zero outside a procedure.
     /// </summary>
-    public void Start(ulong round)
+    public void Start(ulong procedureStage)
     {
-        _startRound = round;
+        _startedInStage = procedureStage;
         _wasStoppedCleanlyAsPrimary = false;
         // If the configuration lowers max_connections, a standby keeps the higher value until a primary has lowered it.
-        _hasRaisedLimit = replication.LowersLimit && !replication.IsLimitLowered;
+        _usesHigherMaxConnections = replication.LowersConnectionLimit && !replication.IsConnectionLimitLowered;
         Invariant.That(Wal is not null && _storedReport.Server == ServerState.Down);
         Detach();
         _storedReport = _storedReport with { Server = ServerState.Starting };
@@ -423,7 +425,7 @@ internal sealed class SimPostgresServer(
     public bool TryBeginRepair(CopyJob job, NodeId from, bool isFromBackup)
     {
         if (FindReachableServer(from) is not { } source || source.Version != version) return false;
-        _isFromBackup = isFromBackup;
+        _isRepairFromBackup = isFromBackup;
         _hasTriedBackup = _hasTriedBackup || isFromBackup;
         _hasFetchFailed = false;
         if (job == CopyJob.Rewind && source.Wal?.Timeline.Number == Wal?.Timeline.Number) return false;
@@ -442,7 +444,7 @@ internal sealed class SimPostgresServer(
     /// <summary>Promotes the standby to a new timeline, whose first record marks the end of recovery.</summary>
     public SimWal Promote(int timeline, SyncRule rule)
     {
-        if (Wal is not { } previousWal || IsIncomplete || IsDown)
+        if (Wal is not { } previousWal || IsIncomplete || IsServerDown)
             throw new InvariantViolation("a copy is promoted that is down, or lacks data");
         return BecomePrimary(
             new SimWal(new SimTimeline(previousWal.Timeline.System, timeline, previousWal), previousWal.End + 1), rule);
@@ -480,7 +482,7 @@ internal sealed class SimPostgresServer(
     /// </summary>
     public void Advance()
     {
-        _wasIncomplete = IsIncomplete || (_wasIncomplete && IsDown);
+        _wasIncomplete = IsIncomplete || (_wasIncomplete && IsServerDown);
         _hasReplayedWithoutTablespace |= IsInRecovery && HasFault(DatabaseFault.LosesTablespace);
         var isStalled = IsPrimary ? !IsFlushing : IsReplayStuck;
         if (!isStalled) _lastProgressAtMs = Now;
@@ -589,10 +591,10 @@ internal sealed class SimPostgresServer(
         }
         else if (source?.Wal is { } wal)
         {
-            var isDirectCopy = _storedReport.Job == CopyJob.Copy && !_isFromBackup;
+            var isDirectCopy = _storedReport.Job == CopyJob.Copy && !_isRepairFromBackup;
             var succeeds = isDirectCopy || random.Below(8) != 7;
             // MODEL: the backup has the first half of the WAL.
-            if (succeeds) InstallData(_isFromBackup ? wal.UpTo(wal.End / 2) : wal);
+            if (succeeds) InstallData(_isRepairFromBackup ? wal.UpTo(wal.End / 2) : wal);
         }
         Detach();
     }

@@ -43,9 +43,9 @@ internal sealed class SimQuorumDisk(World world, string path)
     /// </param>
     public QuorumDiskReply AnswerCopy(NodeId node, QuorumDiskCall call, bool mayClaimDisk)
     {
-        var isWritten = call.Identity == _identity;
-        if (isWritten) StoreSector(node, call);
-        if (isWritten && mayClaimDisk)
+        var isIdentityCorrect = call.Identity == _identity;
+        if (isIdentityCorrect) StoreSector(node, call);
+        if (isIdentityCorrect && mayClaimDisk)
         {
             if (!IsUsedByCopy) world.Witnesses.OnDiskUsedByCopy();
             IsUsedByCopy = true;

@@ -43,7 +43,7 @@ internal sealed class SimReplication : IDatabaseTruth
         Keepers = nodes.Select(node => new SimKeeper(world, this, node, resource, _random[node.Index]));
         var settings = DatabaseSettings.CreateParameterLookup(world.Configuration.Resources[resource])("settings");
         HasSettings = settings is not null;
-        LowersLimit = settings?.Contains("max_connections") == true;
+        LowersConnectionLimit = settings?.Contains("max_connections") == true;
     }
 
     /// <summary>
@@ -55,10 +55,10 @@ internal sealed class SimReplication : IDatabaseTruth
     /// Whether the parameter <c>settings</c> sets <c>max_connections</c>. MODEL: the database was created with a higher
     /// value, so the setting lowers the limit.
     /// </summary>
-    public bool LowersLimit { get; }
+    public bool LowersConnectionLimit { get; }
 
     /// <summary>Whether a primary has started with the lower <c>max_connections</c>.</summary>
-    public bool IsLimitLowered { get; set; }
+    public bool IsConnectionLimitLowered { get; set; }
 
     public int CompletedProcedureCount => _finishedProcedureIds.Count;
 
@@ -252,7 +252,7 @@ internal sealed class SimReplication : IDatabaseTruth
         var acknowledgedWal = primary.Wal?.UpTo(primary.LastAcknowledgedWrite);
         if (acknowledgedWal is not { } wal || wal.Timeline != primary.Wal?.Timeline) return;
         var isAsynchronous = keeper.Settings?.Mode == ReplicationMode.Async;
-        Writes.Add(wal, protectedEnd: isAsynchronous ? 0 : wal.End);
+        Writes.RecordAcknowledged(wal, protectedEnd: isAsynchronous ? 0 : wal.End);
     }
 
     private bool IsAwake(NodeId node) => !_world.Nodes[node.Index].IsSuspended;

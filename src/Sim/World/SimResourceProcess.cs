@@ -14,7 +14,7 @@ namespace Ocf.Sim;
 /// </remarks>
 internal sealed class SimResourceProcess(World world, SimNode node, Resource resource) : IWorldPart
 {
-    private readonly int _incarnation = node.IncarnationCount;
+    private readonly int _incarnation = node.SimulatedIncarnation;
 
     // The id of the last agent call that left the process running; zero if there is none.
     private long _lastCallId;
@@ -51,9 +51,10 @@ internal sealed class SimResourceProcess(World world, SimNode node, Resource res
     }
 
     /// <summary>Sends a heartbeat and schedules the next one, as long as the process and the daemon run.</summary>
-    public void HandleEvent(in ScheduledEvent occurrence)
+    public void HandleEvent(in ScheduledEvent scheduledEvent)
     {
-        _isSendingHeartbeats = _incarnation == node.IncarnationCount && world.Truth.IsPresent(resource.Index, node.Id);
+        _isSendingHeartbeats =
+            _incarnation == node.SimulatedIncarnation && world.Truth.IsPresent(resource.Index, node.Id);
         if (!_isSendingHeartbeats) return;
         node.Schedule(
             delay: 0,

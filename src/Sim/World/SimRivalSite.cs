@@ -24,7 +24,7 @@ internal sealed class SimRivalSite(World world, string name, ArbitratedTicket ti
     private readonly List<OtherSiteAction> _faults = [];
 
     // The queue of operator commands that move the ticket to this site: true is a grant, and false a revocation.
-    private readonly Queue<bool> _pendingIsGrant = new();
+    private readonly Queue<bool> _pendingCommands = new();
     private TicketClient _client = NewClient(world, name, ticket);
 
     // The command that is being carried out; null if there is none.
@@ -49,13 +49,15 @@ internal sealed class SimRivalSite(World world, string name, ArbitratedTicket ti
     /// <summary>
     /// Whether the site is up, a majority of the arbiters has answered it, and the ticket is not revoked.
     /// </summary>
-    public bool IsCandidate => _faults.Count == 0 && _client.Term.IsGrant && _client.Answers.Count >= ticket.Majority;
+    public bool IsCandidate =>
+        _faults.Count == 0 && _client.MajorityTerm.IsGrant && _client.Answers.Count >= ticket.Majority;
 
     /// <summary>
     /// The holder that the arbiters name, while that holder has yet to release a lease of an earlier grant. Null once
     /// an arbiter has leased the ticket under the current grant, which <c>_client.Term</c> identifies.
     /// </summary>
-    public string? AwaitedSite => _client.Answers.Any(each => each.HeldIn == _client.Term) ? null : _client.Holder;
+    public string? AwaitedSite =>
+        _client.Answers.Any(each => each.HeldIn == _client.MajorityTerm) ? null : _client.Holder;
 
     private Instant Now => new(_clock.Read(world.Simulation.Now));
 
@@ -63,20 +65,20 @@ internal sealed class SimRivalSite(World world, string name, ArbitratedTicket ti
     /// Makes the site acquire the ticket, lose its arbiters, or crash. The last two are faults, which last until the
     /// caller invokes the returned action.
     /// </summary>
-    public Action Perform(OtherSiteAction act)
+    public Action Perform(OtherSiteAction action)
     {
-        if (act == OtherSiteAction.AcquireTicket)
+        if (action == OtherSiteAction.AcquireTicket)
         {
             // First revoke the ticket from its holder, then grant it to this site.
-            _pendingIsGrant.Enqueue(false);
-            _pendingIsGrant.Enqueue(true);
+            _pendingCommands.Enqueue(false);
+            _pendingCommands.Enqueue(true);
         }
         else
         {
-            _faults.Add(act);
+            _faults.Add(action);
         }
 
-        if (act == OtherSiteAction.Crash)
+        if (action == OtherSiteAction.Crash)
         {
             _client = NewClient(world, name, ticket);
             _currentCommand = null;
@@ -85,7 +87,7 @@ internal sealed class SimRivalSite(World world, string name, ArbitratedTicket ti
         Advance();
         return () =>
         {
-            if (_faults.Remove(act)) Advance();
+            if (_faults.Remove(action)) Advance();
         };
     }
 
@@ -138,7 +140,7 @@ internal sealed class SimRivalSite(World world, string name, ArbitratedTicket ti
     {
         // The first attempt begins at once, and a retry at the next poll. TicketChange.Advance returns null until the
         // command has an answer.
-        if (_pendingIsGrant.TryPeek(out var isGrant) && (_failedAttempts == 0 || Now >= _client.NextPoll))
+        if (_pendingCommands.TryPeek(out var isGrant) && (_failedAttempts == 0 || Now >= _client.NextPoll))
             _currentCommand ??= new TicketChange(name, _client, new ChangeTicket(Ticket, isGrant, IsForced: true));
         if (_currentCommand?.Advance() is not { } answer) return;
         _currentCommand = null;
@@ -147,7 +149,7 @@ internal sealed class SimRivalSite(World world, string name, ArbitratedTicket ti
             _failedAttempts++;
             if (_failedAttempts < MaxAttempts) return;
         }
-        _pendingIsGrant.Dequeue();
+        _pendingCommands.Dequeue();
         _failedAttempts = 0;
         AdvanceCommands();
     }

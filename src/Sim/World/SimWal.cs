@@ -41,10 +41,10 @@ internal readonly record struct SimWal(SimTimeline Timeline, long End)
     public long CommonPrefixLength(SimWal? other)
     {
         // Find the newest timeline that both WALs pass through. They agree until the first of them leaves it.
-        for (SimWal? ownAncestor = this; ownAncestor is { } left; ownAncestor = left.Timeline.Parent)
-        for (var otherAncestor = other; otherAncestor is { } right; otherAncestor = right.Timeline.Parent)
-            if (left.Timeline == right.Timeline)
-                return Math.Min(left.End, right.End);
+        for (SimWal? ownAncestor = this; ownAncestor is { } ownWal; ownAncestor = ownWal.Timeline.Parent)
+        for (var otherAncestor = other; otherAncestor is { } otherWal; otherAncestor = otherWal.Timeline.Parent)
+            if (ownWal.Timeline == otherWal.Timeline)
+                return Math.Min(ownWal.End, otherWal.End);
         return 0;
     }
 }

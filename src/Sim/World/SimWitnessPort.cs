@@ -52,7 +52,7 @@ internal sealed class SimWitnessPort(World world, SimNode node) : IWitnesses
 /// </summary>
 internal sealed class WitnessExchange(World world, SimNode node, int component, TimeSpan timeout, Reply timeoutReply)
 {
-    private readonly int _incarnation = node.IncarnationCount;
+    private readonly int _incarnation = node.SimulatedIncarnation;
     private readonly int _powerGeneration = node.PowerGeneration;
     private readonly long _deadline = world.Simulation.Now + timeout.Ticks;
     private bool _hasTimer;
@@ -63,10 +63,10 @@ internal sealed class WitnessExchange(World world, SimNode node, int component, 
     /// <summary>
     /// Whether the calling process has ended and its machine, still powered, has closed its connections.
     /// </summary>
-    public bool IsClosed => node.IncarnationCount != _incarnation && node.PowerGeneration == _powerGeneration;
+    public bool IsClosed => node.SimulatedIncarnation != _incarnation && node.PowerGeneration == _powerGeneration;
 
     /// <summary>Whether nobody waits for the reply any more.</summary>
-    public bool IsFinished => _isReplied || node.IncarnationCount != _incarnation;
+    public bool IsFinished => _isReplied || node.SimulatedIncarnation != _incarnation;
 
     private long TicksUntilDeadline => Math.Max(0, _deadline - world.Simulation.Now);
 

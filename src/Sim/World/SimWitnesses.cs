@@ -158,7 +158,7 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
     public void Schedule(long delay, Action action) =>
         world.Simulation.Schedule(delay, new ScheduledEvent(this, Code: 0, Content: action));
 
-    public void HandleEvent(in ScheduledEvent occurrence) => (occurrence.Content as Action)?.Invoke();
+    public void HandleEvent(in ScheduledEvent scheduledEvent) => (scheduledEvent.Content as Action)?.Invoke();
 
     /// <summary>
     /// Whether the original node has been active ever since its clone started: without any fault, with quorum, and not

@@ -31,7 +31,7 @@ internal sealed record Standstill(TimeSpan At, IReadOnlyList<NodeWaits> Nodes)
     }
 
     /// <summary>Returns the planner's reason why a resource or group is waiting; null if it is not waiting.</summary>
-    public string? FindWaitReason(string id) => Nodes.SelectMany(node => node.Obstacles)
+    public string? FindWaitReason(string id) => Nodes.SelectMany(node => node.StructuredWaits)
         .Where(wait => wait.Subject == id).Select(wait => wait.Reason).FirstOrDefault();
 
     public IEnumerable<string> FormatLines()
@@ -66,7 +66,7 @@ internal sealed record Standstill(TimeSpan At, IReadOnlyList<NodeWaits> Nodes)
             .Select(line => $"the fencing of {line.Target}{(line.Text == "" ? "" : $" ({line.Text})")}");
         string[] waits = [.. reportedWaits, .. fencingWaits];
         string[] allWarnings = [.. warnings, .. status.Mismatches, .. status.Concerns];
-        return new(name, state, waits, allWarnings) { Obstacles = status.Waits };
+        return new(name, state, waits, allWarnings) { StructuredWaits = status.Waits };
     }
 
     private static string DescribeView(World world, StatusDetails status)
@@ -86,5 +86,5 @@ internal sealed record NodeWaits(
     /// <summary>
     /// The entries of <c>Waits</c> that came from the status, as objects. Empty if this record was read from a file.
     /// </summary>
-    public IReadOnlyList<WaitSummary> Obstacles { get; init; } = [];
+    public IReadOnlyList<WaitSummary> StructuredWaits { get; init; } = [];
 }

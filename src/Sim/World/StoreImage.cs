@@ -79,10 +79,10 @@ internal sealed class StoreImage
     }
 
     /// <summary>Flips bits in the record at that journal position. A negative position means the header.</summary>
-    public void Damage(int position) => Corrupt(position, Slot.Corrupted);
+    public void Damage(int position) => OverwriteStoredNumber(position, Slot.Corrupted);
 
     /// <summary>Makes the record at that position read as zeros, like one that was never written.</summary>
-    public void Erase(int position) => Corrupt(position, Slot.Unwritten);
+    public void Erase(int position) => OverwriteStoredNumber(position, Slot.Unwritten);
 
     /// <summary>
     /// Whether any part differs from what was written, so that the next incarnation may refuse to start.
@@ -130,10 +130,10 @@ internal sealed class StoreImage
             return StoreOpenResult.Refuse(
                 $"record {firstInvalidNumber} was written whole, but its checksum is wrong");
 
-        var torn = _journal.Count - validCount;
-        if (torn > 0) TruncateJournal(validCount);
+        var tornCount = _journal.Count - validCount;
+        if (tornCount > 0) TruncateJournal(validCount);
         Invariant.That(_lastBatch == _lastCompactedBatch + _journal.Count);
-        return new StoreOpenResult([.. _currentRecords.Bytes], torn, Fault: "");
+        return new StoreOpenResult([.. _currentRecords.Bytes], tornCount, Fault: "");
     }
 
     /// <summary>Returns the batch number that an undamaged journal has at this position.</summary>
@@ -149,7 +149,7 @@ internal sealed class StoreImage
         foreach (var slot in _journal) _currentRecords.Apply(slot.Change);
     }
 
-    private void Corrupt(int position, long storedNumber)
+    private void OverwriteStoredNumber(int position, long storedNumber)
     {
         if (position < 0) _isHeaderBad = true;
         else if (_journal[position].StoredNumber != Slot.Unwritten)

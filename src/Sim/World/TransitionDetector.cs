@@ -20,7 +20,7 @@ namespace Ocf.Sim;
 internal sealed class TransitionDetector(World world)
 {
     // By kind of transition: the nodes on which it is occurring in this instant.
-    private readonly NodeSet[] _nodes = new NodeSet[Transition.All.Count];
+    private readonly NodeSet[] _nodesByKind = new NodeSet[Transition.All.Count];
 
     // One bit for each kind of transition that a condition has asked for since that kind last occurred.
     private int _requestedKinds;
@@ -29,7 +29,7 @@ internal sealed class TransitionDetector(World world)
     public NodeSet NodesAt(Transition transition)
     {
         _requestedKinds |= 1 << transition.Index;
-        return _nodes[transition.Index];
+        return _nodesByKind[transition.Index];
     }
 
     /// <summary>Records an event that a component of the node receives or raises.</summary>
@@ -39,7 +39,7 @@ internal sealed class TransitionDetector(World world)
         var kindBit = 1 << index;
         if ((_requestedKinds & kindBit) == 0) return;
         _requestedKinds &= ~kindBit;
-        _nodes[index] += node;
+        _nodesByKind[index] += node;
         // Make the simulator evaluate the scenario's conditions again.
         world.Truth.ChangedAspects |= Aspect.Scenario;
     }
@@ -48,7 +48,7 @@ internal sealed class TransitionDetector(World world)
     /// Clears the recorded transitions once the conditions have been evaluated, because a transition lasts only an
     /// instant.
     /// </summary>
-    public void Clear() => Array.Clear(_nodes);
+    public void Clear() => Array.Clear(_nodesByKind);
 
     private static Transition? Classify(Event @event) => @event switch
     {

@@ -71,9 +71,9 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
     /// <summary>
     /// Handles the end of the daemon. A daemon that leaves cleanly first waits for its calls that stop the watchdog.
     /// </summary>
-    public void OnDaemonEnded(bool hasLeft)
+    public void OnDaemonEnded(bool hasLeftCleanly)
     {
-        while (hasLeft && _calls.TryDequeue(out var pendingCall)) ApplyCall(pendingCall.Call);
+        while (hasLeftCleanly && _calls.TryDequeue(out var pendingCall)) ApplyCall(pendingCall.Call);
         _calls.Clear();
         _lastFeedReply = null;
         _wasSlow = false;
@@ -95,17 +95,17 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
         world.Truth.RecordFencing(off);
     }
 
-    public void HandleEvent(in ScheduledEvent occurrence)
+    public void HandleEvent(in ScheduledEvent scheduledEvent)
     {
-        if (occurrence.Code == CallReturnsCode)
+        if (scheduledEvent.Code == CallReturnsCode)
         {
-            if (occurrence.Incarnation == node.IncarnationCount) CompleteCall(isFailed: false);
+            if (scheduledEvent.Incarnation == node.SimulatedIncarnation) CompleteCall(isFailed: false);
             return;
         }
 
         // A later call or a loss of power has cancelled this expiry or boot.
-        if (occurrence.Number != _timerGeneration) return;
-        if (occurrence.Code == BootCode)
+        if (scheduledEvent.Number != _timerGeneration) return;
+        if (scheduledEvent.Code == BootCode)
         {
             // The machine boots after the reset, unless a fence device has cut its power.
             if (!world.FenceDevices.AreSuppliesCut(node.Id)) node.PowerOn();
@@ -134,7 +134,7 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
         _random ??= new RandomSource(world.Choices, "watchdog", world.Configuration.NameOf(node.Id));
         var duration = _random.Value.Draw(fault.Duration);
         _wasSlow = duration > SlowCallTicks;
-        world.Simulation.Schedule(duration, new ScheduledEvent(this, CallReturnsCode, node.IncarnationCount));
+        world.Simulation.Schedule(duration, new ScheduledEvent(this, CallReturnsCode, node.SimulatedIncarnation));
     }
 
     private void CompleteCall(bool isFailed)

@@ -153,7 +153,7 @@ internal sealed class World : IHostObserver
 
     public Stack BuildStack(NodeId node)
     {
-        var stack = _buildStack(Nodes[node.Index].Program.File, node);
+        var stack = _buildStack(Nodes[node.Index].Installation.File, node);
         if (_roles.Length == 0) _roles = [.. stack.Kinds.Select(kind => kind.Role)];
         return stack;
     }
@@ -271,7 +271,7 @@ internal sealed class World : IHostObserver
         {
             var departedNode = (raised as NodeDeparted)?.Node ?? node;
             Exemptions.Quorums.HasNodeLeftWithDeletedResource |=
-                Truth.Copies.RunsDeletedResource(Nodes[departedNode.Index].Program.File, departedNode);
+                Truth.RunningParameters.RunsDeletedResource(Nodes[departedNode.Index].Installation.File, departedNode);
         }
         Transitions.OnEvent(node, raised);
         Truth.Prohibitions.OnRaised(node, raised);

@@ -173,10 +173,10 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     /// <summary>Whether the node has a sign, outside its data directory, that the cluster has been founded.</summary>
     public bool HasEvidenceOfCluster(NodeId node) =>
-        world.Nodes[node.Index].Program is { Evidence.Cluster: not 0 } or { File.Properties.IsFounded: true };
+        world.Nodes[node.Index].Installation is { Evidence.Cluster: not 0 } or { File.Properties.IsFounded: true };
 
     /// <summary>Returns the newest protocol level of the release that the node last started.</summary>
-    public int NewestLevelOf(NodeId node) => world.Nodes[node.Index].Program.RunningLevels.Newest;
+    public int NewestLevelOf(NodeId node) => world.Nodes[node.Index].Installation.RunningLevels.Newest;
 
     /// <summary>Whether the link between the two has no fault at all, in either direction.</summary>
     public bool AreInContact(NodeId left, NodeId right) => world.Network.IsLinkHealthy(left, right);
@@ -209,7 +209,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
         var machine = world.Nodes[node.Index];
         var truth = world.Truth.Resource(resource);
         return !truth.IsHopeless && !truth.HasFailedSince(node, machine.BootCount)
-            && world.Truth.Machines[node.Index].IncarnationOfLastFailedStop != machine.IncarnationCount;
+            && world.Truth.Machines[node.Index].IncarnationOfLastFailedStop != machine.SimulatedIncarnation;
     }
 
     /// <summary>
@@ -248,7 +248,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     public bool MayBeUnmanagedOn(int group, NodeId node) => OperatorIntent.IsUnmanagedOn(group, node)
         || world.Exemptions.Commands.WasRecentlyUnmanaged(group, node);
 
-    public long? DisabledSince(ResourceGroup group) => world.Truth.Prohibitions.DisabledSince(group);
+    public long? DisabledSince(ResourceGroup group) => world.Truth.Prohibitions.GetDisableTime(group);
 
     /// <summary>The checker of invariant L9, which concerns the dry run that precedes each command.</summary>
     public IChecker DryRuns => world.Truth.DryRuns;
@@ -287,12 +287,13 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     /// Returns the last time at which it was unclear whether the node or the peer was to blame for the faulty link
     /// between them, because only a slight packet loss pointed to the peer. Null if that was never so.
     /// </summary>
-    public long? LookedAlikeAt(NodeId node, NodeId peer) => world.Truth.Machines[node.Index].LookedAlikeAt(peer, Now);
+    public long? LookedAlikeAt(NodeId node, NodeId peer) =>
+        world.Truth.Machines[node.Index].GetLastIndistinguishableTime(peer, Now);
 
     /// <summary>Whether the node may have failed to stop this resource in its present incarnation.</summary>
     public bool MayBeStuck(int resource, NodeId node)
     {
-        var incarnation = world.Nodes[node.Index].IncarnationCount;
+        var incarnation = world.Nodes[node.Index].SimulatedIncarnation;
         return world.Truth.Machines[node.Index].IncarnationOfLastFailedStop == incarnation
             && world.Truth.Resource(resource).HasFailedIn(node, incarnation);
     }
@@ -313,12 +314,12 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     public int PreparedOn(NodeId node) => world.Nodes[node.Index].Stack?.Of<TransactionalStore>().Prepared ?? 0;
 
     /// <summary>For a clone with <c>notify</c>: how many notifications its instances have missed.</summary>
-    public int MissedNews(int resource) => world.Truth.MissedNotifications(resource);
+    public int MissedNews(int resource) => world.Truth.CountMissedNotifications(resource);
 
     /// <summary>Returns how many instances of the resource run with outdated settings.</summary>
     public int Outdated(int resource) => world.Truth.CountOutdated(resource);
 
-    public NodeSet OutdatedOn(int resource) => world.Truth.Copies.OutdatedOn(Cluster.Resources[resource]);
+    public NodeSet OutdatedOn(int resource) => world.Truth.RunningParameters.OutdatedOn(Cluster.Resources[resource]);
 
     /// <summary>
     /// Returns the nodes on which the resource runs although their cluster file has deleted it. None if the resource
@@ -345,9 +346,9 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     }
 
     /// <summary>Returns the number of the last revision of the cluster file that the node has applied.</summary>
-    public int ChangeOn(NodeId node) => (int)world.Nodes[node.Index].Program.File.Agreed.Number;
+    public int ChangeOn(NodeId node) => (int)world.Nodes[node.Index].Installation.File.Agreed.Number;
 
-    public ClusterConfiguration FileOn(NodeId node) => world.Nodes[node.Index].Program.File;
+    public ClusterConfiguration FileOn(NodeId node) => world.Nodes[node.Index].Installation.File;
 
     /// <summary>Returns a cluster file with the assignment of votes that the view refers to.</summary>
     public ClusterConfiguration VotesOf(View view) =>
@@ -376,7 +377,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     /// <summary>Whether a ticket, a ban or a disable command has forbidden anything so far.</summary>
     public bool HasProhibitions => world.Truth.Prohibitions.HasAnyProhibition;
 
-    public NodeSet BannedFromPromotion(int resource) => world.Truth.Prohibitions.BannedFromPromotion(resource);
+    public NodeSet BannedFromPromotion(int resource) => world.Truth.Prohibitions.GetNodesBannedFromPromotion(resource);
 
     public IReadOnlyList<InjectedFault> InjectedFaults => world.InjectedFaults;
 
@@ -385,13 +386,13 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
         world.FenceDevices[device].PreventsFencing(requester, target);
 
     /// <summary>The nodes whose daemon believes that no fence device keeps it from its storage.</summary>
-    public NodeSet NodesKnownUnfenced => world.Truth.Beliefs.SureOfStorage;
+    public NodeSet NodesKnownUnfenced => world.Truth.Beliefs.NodesAssumingStorageAccess;
 
     public NodeSet SlowNodes => Nodes.Where(node => world.Nodes[node.Index].IsStarved);
 
     public long LastFaultAt => world.Truth.LastFaultAt;
 
-    public long LastFaultAffecting(NodeId node) => world.Truth.Faults.LastFaultTimeOf(node);
+    public long LastFaultAffecting(NodeId node) => world.Truth.Faults.GetLastFaultTime(node);
 
     public long LastMachineFaultAt => world.Truth.Faults.LastMachineFaultAt;
 
@@ -416,7 +417,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
         return StatusBuilder.EvaluateHealth(hostFacts, machine.Now).Level;
     }
 
-    public TimingOptions GetTiming(NodeId node) => world.Nodes[node.Index].Program.File.Timing;
+    public TimingOptions GetTiming(NodeId node) => world.Nodes[node.Index].Installation.File.Timing;
 
     public NodeSet Unplugged => world.Network.Cables.Unplugged;
 
@@ -449,18 +450,18 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     }
 
     /// <summary>Returns the node's incarnation, as the simulator counts it.</summary>
-    public int LifeOf(NodeId node) => world.Nodes[node.Index].IncarnationCount;
+    public int LifeOf(NodeId node) => world.Nodes[node.Index].SimulatedIncarnation;
 
     /// <summary>Whether the node has left cleanly, or was allowed to leave in its present incarnation.</summary>
     public bool IsLetGo(NodeId node) => world.Nodes[node.Index].LeftCleanly
-        || world.Truth.Beliefs.GetDepartedIncarnation(node) == world.Nodes[node.Index].IncarnationCount;
+        || world.Truth.Beliefs.GetDepartedIncarnation(node) == world.Nodes[node.Index].SimulatedIncarnation;
 
     /// <summary>Returns since when the node's daemon and disk have been healthy; null if they are not.</summary>
     public long? SoundSince(NodeId node)
     {
         var machine = world.Truth.Machines[node.Index];
         return machine is { IsDaemonHealthy: true, IsDiskHealthy: true }
-            ? Math.Max(machine.DaemonHealthChangedAt, machine.DiskFaultyAt)
+            ? Math.Max(machine.DaemonHealthChangedAt, machine.DiskHealthChangedAt)
             : null;
     }
 

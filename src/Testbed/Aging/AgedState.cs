@@ -42,17 +42,17 @@ internal sealed class AgedState
     public static void Restore(string file, IEnumerable<(string Name, string Config, string Data)> nodes)
     {
         var (backup, cluster) = BuildBackup(file);
-        var restoration = new BackupRestorer(backup.Parts, backup.Date.ToUnixTimeSeconds());
+        var restorer = new BackupRestorer(backup.Parts, backup.Date.ToUnixTimeSeconds());
         foreach (var (name, config, data) in nodes)
             Invariant.That(
-                cluster.FindNode(name) is { } node && backup.TryRestore(restoration, cluster, node, config, data));
+                cluster.FindNode(name) is { } node && backup.TryRestore(restorer, cluster, node, config, data));
     }
 
     /// <summary>Builds the backup for a cluster file, and returns it with the parsed configuration.</summary>
     public static (BackupFile Backup, ClusterConfiguration Cluster) BuildBackup(string file)
     {
         var text = File.ReadAllBytes(file);
-        var state = new AgedState(ConfigurationApplier.Read(text, file).Cluster);
+        var state = new AgedState(ConfigurationApplier.ParseClusterFile(text, file).Cluster);
         state.FillTopics();
         state.FillTables();
         var (snapshot, chunks) = state._machine.CreateSnapshot();
@@ -82,14 +82,14 @@ internal sealed class AgedState
     private void FillTables()
     {
         var author = new StateAuthor("uid=0 pid=4711", _nowUnixSeconds);
-        var sessions = _cluster.Properties.ClientSessions;
+        var maxSessions = _cluster.Properties.ClientSessions;
         for (var i = 0; i < IdempotentCommandCount; i++)
             Apply(CreateSetCommand(ClusterEntry.Prefix + "aged") with { Once = $"aged-{i:D32}" });
 
         // Open one session more than the limit, so that the session table is full.
-        for (var i = 0UL; i <= (ulong)sessions; i++)
+        for (var i = 0UL; i <= (ulong)maxSessions; i++)
             Apply(CreateSetCommand("aged") with { Session = new(i, _machine.LastApplied.Position, Sequence: 1),
-                MaxSessions = sessions });
+                MaxSessions = maxSessions });
 
         Groups.StateCommand CreateSetCommand(string key) =>
             new(Conditions: [], [new(StateActionKind.Set, key, "aged")], Author: author);

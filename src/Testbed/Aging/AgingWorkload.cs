@@ -24,7 +24,9 @@ internal static class AgingWorkload
     /// </summary>
     private const int LockNames = 10_000;
 
-    /// <summary>Enough process groups to fill a node's memory of the last view in which each group had quorum.</summary>
+    /// <summary>
+    /// Enough process groups to fill a node's memory of the last view in which each group had quorum.
+    /// </summary>
     private const int GroupNames = 10_000;
 
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1);
@@ -35,30 +37,31 @@ internal static class AgingWorkload
     {
         var parallel = new ParallelOptions { MaxDegreeOfParallelism = 32, CancellationToken = stop };
         var status = await WaitUntilFormedAsync(nodes, stop);
-        var node = nodes[0];
+        var firstNode = nodes[0];
         var lastNodeName = status.Nodes[^1].Name;
-        var file = (await node.Configuration.GetAsync(stop)).File;
+        var file = (await firstNode.Configuration.GetAsync(stop)).File;
         for (var i = 0; i < Revisions; i++)
         {
             file = [.. file, .. "\n# aged\n"u8];
-            await node.Configuration.ChangeAsync(file, expected: null, options: null, stop);
+            await firstNode.Configuration.ChangeAsync(file, expected: null, options: null, stop);
         }
 
         for (var i = 0; i < Commands / 2; i++)
         {
-            await node.Orders.StandbyAsync(lastNodeName, stop);
-            await node.Orders.UnstandbyAsync(lastNodeName, stop);
+            await firstNode.Orders.StandbyAsync(lastNodeName, stop);
+            await firstNode.Orders.UnstandbyAsync(lastNodeName, stop);
         }
 
         // Each change of an attribute adds an entry to the change history of every node.
         await Parallel.ForAsync(0, ChangeHistory.Capacity, parallel, async (i, token) =>
-            await node.State
+            await firstNode.State
                 .SetAsync(new AttributeName(AttributeName.Permanent, lastNodeName, "aged").Key, $"{i}", token));
         // Each node acquires and releases one name that all nodes use, and one that only it uses. Meanwhile a lock in
         // the mode Null, which blocks nobody, keeps the common name in use.
         await Parallel.ForAsync(0, LockNames, parallel, async (i, token) =>
         {
-            await using var shared = await node.Locks.AcquireAsync($"aged/{i}", LockMode.Null, cancellation: token);
+            await using var shared =
+                await firstNode.Locks.AcquireAsync($"aged/{i}", LockMode.Null, cancellation: token);
             foreach (var (index, client) in nodes.Index())
             {
                 await (await client.Locks.AcquireAsync($"aged/{i}", cancellation: token)).DisposeAsync();

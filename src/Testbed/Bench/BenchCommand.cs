@@ -54,7 +54,7 @@ internal static class BenchCommand
         {
             Directory.CreateDirectory(folder);
             using (var writer = new StreamWriter(table)) BenchReport.WriteCsv(rows, writer);
-            BenchPlot.Save([.. rows.Where(row => row.IsCluster)], image);
+            BenchPlot.Save([.. rows.Where(row => row.IsPlotted)], image);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

@@ -27,7 +27,7 @@ internal sealed record BenchRow(
     long Runs = 0)
 {
     /// <summary>Whether the row appears in the plot, which shows only the idle and the faulty clusters.</summary>
-    public bool IsCluster => Workload is "idle" or "faults";
+    public bool IsPlotted => Workload is "idle" or "faults";
 
     public string Name => $"{Nodes} {Workload}";
 

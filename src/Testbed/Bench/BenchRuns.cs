@@ -19,12 +19,12 @@ internal static class BenchRuns
         (64, TimeSpan.FromSeconds(80)),
     ];
 
-    private const int WarmUps = 5;
+    private const int WarmUpRounds = 5;
 
-    private static readonly TimeSpan FaultsWallTime = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan ScenarioWallTimeBudget = TimeSpan.FromSeconds(2);
 
-    private const int Operations = 10_000;
-    private const int Resources = 1000;
+    private const int HistoryOperationCount = 10_000;
+    private const int MaxResourceCount = 1000;
 
     /// <summary>
     /// The number of rows that <see cref="RunAll"/> yields. The 4 counts "faults", "resources", "history" and
@@ -37,7 +37,7 @@ internal static class BenchRuns
     public static IEnumerable<BenchRow> RunAll(double scale)
     {
         // Warm up without measuring, because the first rounds are slow while the JIT compiles the code.
-        for (var round = 0; round < WarmUps; round++) IdleBench.Run(nodes: 5, TimeSpan.FromHours(2) * scale);
+        for (var round = 0; round < WarmUpRounds; round++) IdleBench.Run(nodes: 5, TimeSpan.FromHours(2) * scale);
         foreach (var (nodes, virtualTime) in IdleWorkloads)
         {
             var result = IdleBench.Run(nodes, virtualTime * scale);
@@ -45,11 +45,11 @@ internal static class BenchRuns
                 "idle", nodes, result.VirtualTime, result.WallTime, result.Events, result.AllocatedBytes);
         }
 
-        yield return Measure("faults", EmbeddedScenario.Read("Bench.faults.yaml"), FaultsWallTime * scale);
-        var resourceCount = (int)(Resources * Math.Min(scale, 1));
-        yield return Measure("resources", CreateResourcesScenario(resourceCount), FaultsWallTime * scale);
+        yield return Measure("faults", EmbeddedScenario.Read("Bench.faults.yaml"), ScenarioWallTimeBudget * scale);
+        var resourceCount = (int)(MaxResourceCount * Math.Min(scale, 1));
+        yield return Measure("resources", CreateResourcesScenario(resourceCount), ScenarioWallTimeBudget * scale);
         foreach (var row in SearchBench.RunAll(scale)) yield return row;
-        var operations = (int)(Operations * scale);
+        var operations = (int)(HistoryOperationCount * scale);
         yield return HistoryBench.Run("history", operations, isViolated: false);
         yield return HistoryBench.Run("violated", operations, isViolated: true);
     }

@@ -53,7 +53,7 @@ internal sealed record ComparedPhase(
     [
         .. from each in Instances
            where HasSameActions(each)
-           from pair in Pacemaker.ActionsOf(each.Resource, each.Node).Zip(Ocf.ActionsOf(each.Resource, each.Node))
+           from pair in Pacemaker.GetActions(each.Resource, each.Node).Zip(Ocf.GetActions(each.Resource, each.Node))
            select pair,
     ];
 
@@ -80,10 +80,10 @@ internal sealed record ComparedPhase(
     }
 
     private static string DescribeActions(Reaction stack, string resource, string node) =>
-        string.Join(' ', stack.ActionsOf(resource, node).Select(Reaction.FormatCall));
+        string.Join(' ', stack.GetActions(resource, node).Select(Reaction.FormatCall));
 
     private static string DescribeProbes(Reaction stack, string resource, string node) =>
-        stack.CallsOf(resource, node, "probe").Any() ? "probe" : "";
+        stack.GetCalls(resource, node, "probe").Any() ? "probe" : "";
 
     private bool HasSameActions((string Resource, string Node) instance)
     {
@@ -118,28 +118,28 @@ internal sealed record ComparedPhase(
     /// <summary>Finds related actions of which only one stack finished the first before it began the second.</summary>
     private IEnumerable<Difference> CompareOrder() =>
         from first in ActionPairs.Concat(PairFencings())
-        from then in ActionPairs
-        where IsOrderSignificant(first.Ocf, then.Ocf)
-        let pacemakerWaits = first.Pacemaker.End <= then.Pacemaker.Begin
-        let ocfWaits = first.Ocf.End <= then.Ocf.Begin
+        from second in ActionPairs
+        where IsOrderSignificant(first.Ocf, second.Ocf)
+        let pacemakerWaits = first.Pacemaker.End <= second.Pacemaker.Begin
+        let ocfWaits = first.Ocf.End <= second.Ocf.Begin
         where pacemakerWaits != ocfWaits
         select new Difference(
-            DifferenceKind.Order, then.Ocf.Resource, then.Ocf.Node, pacemakerWaits ? Difference.Waits : "",
+            DifferenceKind.Order, second.Ocf.Resource, second.Ocf.Node, pacemakerWaits ? Difference.Waits : "",
             ocfWaits ? Difference.Waits : "")
         {
-            Action = then.Ocf.Action,
+            Action = second.Ocf.Action,
             First = first.Ocf,
         };
 
     /// <summary>
-    /// Returns whether <paramref name="then"/> may have to wait for <paramref name="first"/>. A fencing must precede a
-    /// takeover. Stops and demotions follow the old configuration, and all other actions follow the new one.
+    /// Returns whether <paramref name="second"/> may have to wait for <paramref name="first"/>. A fencing must precede
+    /// a takeover. Stops and demotions follow the old configuration, and all other actions follow the new one.
     /// </summary>
-    private bool IsOrderSignificant(RecordedCall first, RecordedCall then)
+    private bool IsOrderSignificant(RecordedCall first, RecordedCall second)
     {
-        if (first.Action == "fence") return IsTakeover(then, first.Node);
-        var dependencies = Dependencies.IsStopOrDemote(then.Action) ? ConfigBefore : ConfigAfter;
-        return dependencies.AreOrdered(first, then);
+        if (first.Action == "fence") return IsTakeover(second, first.Node);
+        var dependencies = Dependencies.IsStopOrDemote(second.Action) ? ConfigBefore : ConfigAfter;
+        return dependencies.AreOrdered(first, second);
     }
 
     /// <summary>Returns whether the call promotes or starts a replacement for an instance on the lost node.</summary>
@@ -150,7 +150,7 @@ internal sealed record ComparedPhase(
             return Ocf.PlacementBefore.Contains(new(call.Resource, lostNode, IsPromoted: true));
         if (call.Action != "start") return false;
         var ranOnLostNode = Ocf.PlacementBefore.Any(each => (each.Resource, each.Node) == (call.Resource, lostNode));
-        var wasStoppedCleanly = Ocf.CallsOf(call.Resource, lostNode, "stop").Any(stop => stop.ExitCode == 0);
+        var wasStoppedCleanly = Ocf.GetCalls(call.Resource, lostNode, "stop").Any(stop => stop.ExitCode == 0);
         return ranOnLostNode && !wasStoppedCleanly;
     }
 
@@ -161,8 +161,8 @@ internal sealed record ComparedPhase(
     private IEnumerable<(RecordedCall Pacemaker, RecordedCall Ocf)> PairFencings()
     {
         return FencingsAsCalls(Pacemaker)
-            .Join(FencingsAsCalls(Ocf), fencing => fencing.Node, fencing => fencing.Node, (theirs, ours) =>
-                (theirs, ours));
+            .Join(FencingsAsCalls(Ocf), fencing => fencing.Node, fencing => fencing.Node, (onPacemaker, onOcf) =>
+                (onPacemaker, onOcf));
 
         // The subject of a fencing is the node that was fenced.
         static IEnumerable<RecordedCall> FencingsAsCalls(Reaction stack) =>
@@ -187,7 +187,7 @@ internal sealed record ComparedPhase(
         let isPacemakerOnTime = pacemakerSilence < ocfSilence
         let onTimeStack = isPacemakerOnTime ? Pacemaker : Ocf
         // A short silence may come from another call, such as a start, so demand a real monitor.
-        where onTimeStack.CallsOf(instance.Resource, instance.Node, "monitor").Any()
+        where onTimeStack.GetCalls(instance.Resource, instance.Node, "monitor").Any()
         select new Difference(
             DifferenceKind.Monitors, instance.Resource, instance.Node, isPacemakerOnTime ? "monitor" : "",
             isPacemakerOnTime ? "" : "monitor");
@@ -203,7 +203,7 @@ internal sealed record ComparedPhase(
         from peer in ConfigAfter.Cluster.Names
         from type in (string[])["pre", "post"]
         from difference in Compare(DifferenceKind.Notifications, instance.Resource, instance.Node, stack =>
-            stack.CallsOf(instance.Resource, instance.Node, "notify")
+            stack.GetCalls(instance.Resource, instance.Node, "notify")
                 .Any(call => IsNotificationOf(call, type, action, peer)) ? type : "")
         select difference with { Action = action, Peer = peer };
 
@@ -244,12 +244,12 @@ internal sealed record ComparedPhase(
         static IEnumerable<RecordedCall> SelectCalls(
             Reaction stack, (string Resource, string Node) instance, string action)
         {
-            var calls = stack.CallsOf(instance.Resource, instance.Node, action);
+            var calls = stack.GetCalls(instance.Resource, instance.Node, action);
             if (action == "probe") return calls;
             if (action == "monitor")
             {
                 // Null if the instance had no action in this phase. No monitor is selected then.
-                var lastActionBegin = stack.ActionsOf(instance.Resource, instance.Node).LastOrDefault()?.Begin;
+                var lastActionBegin = stack.GetActions(instance.Resource, instance.Node).LastOrDefault()?.Begin;
                 return calls.Where(call => call.Begin > lastActionBegin);
             }
 

@@ -67,23 +67,24 @@ internal sealed class ComparisonReport(TextWriter output, bool showsAll)
             $"  {title}: {HumanFormat.Count(phase.Pacemaker.Actions.Count, "action")} on Pacemaker, "
             + $"{phase.Ocf.Actions.Count} on Ocf");
         // The key is the name of the known difference, or null for the differences that the documentation omits.
-        var byName = phase.Differences.ToLookup(each => KnownDifference.FindName(each, phase));
-        foreach (var sameName in byName)
+        var differencesByName = phase.Differences.ToLookup(each => KnownDifference.FindName(each, phase));
+        foreach (var differences in differencesByName)
         {
             // By default, a known difference is shown only if it changes the outcome.
-            var showsEveryKind = sameName.Key is null || showsAll;
+            var showsEveryKind = differences.Key is null || showsAll;
 
             // Every agent call repeats a difference in an environment variable, so show each variable only once.
-            var shown = sameName.Where(each => showsEveryKind || ChangesOutcome(each.Kind))
+            var shown = differences.Where(each => showsEveryKind || ChangesOutcome(each.Kind))
                 .DistinctBy(each => each.Variable == "" ? Describe(each) : each.Variable)
                 .ToList();
-            foreach (var each in shown) output.WriteLine($"    {sameName.Key ?? "UNLISTED"}: {Describe(each)}");
-            if (sameName.Key is null) _unlistedDifferences += shown.Count;
-            else _phasesByKnownDifference[sameName.Key] = _phasesByKnownDifference.GetValueOrDefault(sameName.Key) + 1;
+            foreach (var each in shown) output.WriteLine($"    {differences.Key ?? "UNLISTED"}: {Describe(each)}");
+            if (differences.Key is null) _unlistedDifferences += shown.Count;
+            else _phasesByKnownDifference[differences.Key] =
+                _phasesByKnownDifference.GetValueOrDefault(differences.Key) + 1;
         }
 
 
-        var hasUnlistedDifference = byName.Contains(null);
+        var hasUnlistedDifference = differencesByName.Contains(null);
         var showsActions = showsAll || hasUnlistedDifference;
         WriteReaction("Pacemaker", phase.Pacemaker, showsActions);
         WriteReaction("Ocf", phase.Ocf, showsActions);
@@ -122,21 +123,22 @@ internal sealed class ComparisonReport(TextWriter output, bool showsAll)
 
     private static string Describe(Difference diff)
     {
-        var place = $"{diff.Resource}@{diff.Node}";
+        var instance = $"{diff.Resource}@{diff.Node}";
         // The fields Pacemaker and Ocf say what each stack did, and are empty if it did nothing. For a notification,
         // only one of them is set, so their concatenation below is its type: "pre" or "post".
         var onlyStack = diff.Ocf == "" ? "only Pacemaker" : "only Ocf";
         return diff.Kind switch
         {
-            DifferenceKind.Placement => $"placement of {place}: {DescribeBothStacks("stopped")}",
+            DifferenceKind.Placement => $"placement of {instance}: {DescribeBothStacks("stopped")}",
             DifferenceKind.Fencing => $"{onlyStack} fences {diff.Node}",
-            DifferenceKind.Actions => $"actions of {place}: {DescribeBothStacks("none")}",
-            DifferenceKind.Order => $"order: {onlyStack} ends {DescribeCall(diff.First)} before {diff.Action} {place}",
-            DifferenceKind.Probes => $"{onlyStack} probes {place}",
-            DifferenceKind.Monitors => $"{onlyStack} monitors {place}",
+            DifferenceKind.Actions => $"actions of {instance}: {DescribeBothStacks("none")}",
+            DifferenceKind.Order =>
+                $"order: {onlyStack} ends {DescribeCall(diff.First)} before {diff.Action} {instance}",
+            DifferenceKind.Probes => $"{onlyStack} probes {instance}",
+            DifferenceKind.Monitors => $"{onlyStack} monitors {instance}",
             DifferenceKind.Notifications =>
-                $"{onlyStack} notifies {place} of {diff.Pacemaker}{diff.Ocf}-{diff.Action} on {diff.Peer}",
-            DifferenceKind.Environment => $"{diff.Variable} of {diff.Action} {place}: {DescribeBothStacks("empty")}",
+                $"{onlyStack} notifies {instance} of {diff.Pacemaker}{diff.Ocf}-{diff.Action} on {diff.Peer}",
+            DifferenceKind.Environment => $"{diff.Variable} of {diff.Action} {instance}: {DescribeBothStacks("empty")}",
             _ => throw new ArgumentOutOfRangeException(nameof(diff)),
         };
 

@@ -25,7 +25,7 @@ internal sealed class Dependencies
     {
         Cluster = ClusterFileReader.Read(Encoding.UTF8.GetBytes(clusterFile), "cluster.yaml").Value?.Cluster
             ?? throw new CommandFailure(ExitCode.Usage, "a recording is damaged; compare again without --reuse");
-        _resources = Cluster.Resources.ToDictionary(LabAgents.ScenarioIdOf);
+        _resources = Cluster.Resources.ToDictionary(LabAgents.GetScenarioId);
         AddGroupOrders();
         AddOrderConstraints();
         AddAntiColocations();
@@ -147,6 +147,6 @@ internal sealed class Dependencies
         .. from each in Cluster.Groups
            from member in each.Members
            where member.Id == id || each.Id == id || each.Id + SchedulerModel.CloneSuffix == id
-           select LabAgents.ScenarioIdOf(member),
+           select LabAgents.GetScenarioId(member),
     ];
 }

@@ -57,35 +57,36 @@ internal static class GeneratedEvents
         // The node that the event hits. The selectors owner(ID) and primary(ID) name the node that runs the resource,
         // or its promoted instance, when the step executes.
         var isPromotable = item.Shape == GeneratedResources.Shape.Promotable;
-        var ordinaryHost = item.IsClone ? node : $"owner({id})";
-        var host = isPromotable ? $"primary({id})" : ordinaryHost;
+        var targetUnlessPromotable = item.IsClone ? node : $"owner({id})";
+        var targetNode = isPromotable ? $"primary({id})" : targetUnlessPromotable;
         var failureMode = random.OneOf("hang", "fail");
         var cleanup = $"config: {{cleanup: {id}}}";
-        var killResource = $"fail-resource: {{id: {id}, node: {host}, how: die}}";
+        var killResource = $"fail-resource: {{id: {id}, node: {targetNode}, how: die}}";
         var (upAction, downAction) = isPromotable && random.CoinFlip() ? ("promote", "demote") : ("start", "stop");
         return random.Below(14) switch
         {
-            0 => ("A node goes into standby and back.", [$"standby: {host}", WaitUntilStable, "unstandby: all"]),
-            1 => ("A node loses its power and returns.", [$"power-off: {host}", WaitUntilStable, "power-on: all"]),
+            0 => ("A node goes into standby and back.", [$"standby: {targetNode}", WaitUntilStable, "unstandby: all"]),
+            1 =>
+                ("A node loses its power and returns.", [$"power-off: {targetNode}", WaitUntilStable, "power-on: all"]),
             2 or 3 => ("A node is isolated, and returns after its fencing.",
                 [$"partition: [[{node}], [{others}]]", WaitUntilStable, "heal: all", "power-on: all"]),
             4 => ("All nodes are isolated.", ["partition: [[n1], [n2], [n3]]"]),
             5 => ("A node leaves and returns.", [$"leave: {node}", WaitUntilStable, $"restart: {node}"]),
-            6 => ("The cluster processes of a node die.", [$"kill: {host}", WaitUntilStable, "power-on: all"]),
+            6 => ("The cluster processes of a node die.", [$"kill: {targetNode}", WaitUntilStable, "power-on: all"]),
             7 => ("A resource dies.", [killResource, WaitUntilStable, cleanup]),
             8 => ($"A monitor {failureMode}s.", [FailActionOnce("monitor"), WaitUntilStable, cleanup]),
             9 => ($"The action {upAction} {failureMode}s.",
                 [FailActionOnce(upAction), killResource, WaitUntilStable, cleanup]),
             10 => ($"The action {downAction} {failureMode}s.",
-                [FailActionOnce(downAction), $"ban: {{resource: {item.Id}, node: {host}}}"]),
+                [FailActionOnce(downAction), $"ban: {{resource: {item.Id}, node: {targetNode}}}"]),
             11 => ("A resource is disabled and enabled.",
                 [$"config: {{disable: {item.Id}}}", WaitUntilStable, $"config: {{enable: {item.Id}}}"]),
             12 => ("A resource is banned from its node for a while.",
-                [$"ban: {{resource: {item.Id}, node: {host}}}", WaitUntilStable, $"unmove: {item.Id}"]),
+                [$"ban: {{resource: {item.Id}, node: {targetNode}}}", WaitUntilStable, $"unmove: {item.Id}"]),
             _ => ("A parameter changes.", [$"edit: resource update {id} {random.OneOf("port", "reloadable")}=1"]),
         };
 
         string FailActionOnce(string action) =>
-            $"fail-resource: {{id: {id}, node: {host}, action: {action}, how: {failureMode}, count: 1}}";
+            $"fail-resource: {{id: {id}, node: {targetNode}, action: {action}, how: {failureMode}, count: 1}}";
     }
 }

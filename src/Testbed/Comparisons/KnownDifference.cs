@@ -38,8 +38,8 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
         new("stops-without-quorum", StopsWithoutQuorum),
         new("frozen-partition", IsRestartInFrozenPartition),
         new("failed-transition", IsAfterFailedTransition),
-        new("blocked-user", IsHeldByBlockedUser),
-        new("behind-failed", IsBehindFailedProvider),
+        new("blocked-user", IsLeftAloneForBlockedUser),
+        new("behind-failed", IsLeftAloneForFailedProvider),
         new("whole-group", IsWholeGroupStopped),
         new("moved-by-hand", IsSecondCopyAfterManualMove),
         new("adoption", IsRestartAfterRename),
@@ -155,7 +155,7 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
     private static bool IsMonitorLostAfterRepromotion(Difference diff, ComparedPhase phase) =>
         diff is { Kind: Monitors, Pacemaker: "" }
         && phase.Pacemaker.PlacementBefore.Contains(new(diff.Resource, diff.Node, IsPromoted: true))
-        && phase.Pacemaker.CallsOf(diff.Resource, diff.Node, "promote").Any();
+        && phase.Pacemaker.GetCalls(diff.Resource, diff.Node, "promote").Any();
 
     /// <summary>Matches Pacemaker's probe, at a cleanup, of an instance that had failed and runs again.</summary>
     private static bool IsProbeAfterCleanup(Difference diff, ComparedPhase phase) =>
@@ -207,7 +207,7 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
     /// <summary>Matches a <c>post-stop</c> that an instance missed because Ocf stopped it before the fencing.</summary>
     private static bool IsStoppedBeforePeerWasFenced(Difference diff, ComparedPhase phase) =>
         diff is { Kind: Notifications, Action: "stop", Pacemaker: "post" }
-        && phase.Ocf.CallsOf(diff.Resource, diff.Node, "stop").Any(stop =>
+        && phase.Ocf.GetCalls(diff.Resource, diff.Node, "stop").Any(stop =>
             phase.Ocf.Fencings.Any(fencing => fencing.Subject == diff.Peer && stop.Begin < fencing.At));
 
     /// <summary>Matches the <c>post</c> notifications that only Pacemaker sends to a failed instance.</summary>
@@ -222,8 +222,8 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
     private static bool IsNotificationMissedWhileStopped(Difference diff, ComparedPhase phase)
     {
         if (diff is not { Kind: Notifications, Action: "start" or "stop" } || diff.Peer == diff.Node) return false;
-        var silentStack = diff.Ocf == "" ? phase.Ocf : phase.Pacemaker;
-        return WasInactiveAtNotification(diff, silentStack);
+        var stackWithoutNotification = diff.Ocf == "" ? phase.Ocf : phase.Pacemaker;
+        return WasInactiveAtNotification(diff, stackWithoutNotification);
     }
 
     /// <summary>Matches a <c>pre-start</c> of Ocf that names an instance which started in an earlier turn.</summary>
@@ -231,18 +231,18 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
     {
         if (diff is not { Kind: Notifications, Action: "start", Ocf: "pre" }) return false;
         var allStarts = phase.Ocf.Actions.Where(call => call.Resource == diff.Resource && call.Action == "start");
-        return phase.Ocf.CallsOf(diff.Resource, diff.Peer, "start")
+        return phase.Ocf.GetCalls(diff.Resource, diff.Peer, "start")
             .Any(peerStart => allStarts.Any(laterStart => laterStart.Begin > peerStart.End));
     }
 
     /// <summary>Matches Pacemaker's <c>pre-start</c> for an instance that its probe then finds running.</summary>
     private static bool IsPreStartOfRunningInstance(Difference diff, ComparedPhase phase) =>
         diff is { Kind: Notifications, Action: "start", Pacemaker: "pre" }
-        && phase.Pacemaker.CallsOf(diff.Resource, diff.Peer, "probe").Any()
+        && phase.Pacemaker.GetCalls(diff.Resource, diff.Peer, "probe").Any()
         && !phase.Pacemaker.HasActionsFor(diff.Resource);
 
     private static bool OnlyStopsOrDemotes(Reaction stack, Difference diff) =>
-        stack.ActionsOf(diff.Resource, diff.Node).All(call => Dependencies.IsStopOrDemote(call.Action));
+        stack.GetActions(diff.Resource, diff.Node).All(call => Dependencies.IsStopOrDemote(call.Action));
 
     /// <summary>
     /// Returns whether the resource is a clone without <c>interleave</c> that is ordered after another clone, of which
@@ -260,8 +260,8 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
     /// <summary>Matches the <c>pre</c> notifications of a clone restart that neither stack then carries out.</summary>
     private static bool IsForAbandonedRestart(Difference diff, ComparedPhase phase) =>
         diff is { Kind: Notifications } and ({ Action: "stop", Pacemaker: "pre" } or { Action: "start", Ocf: "pre" })
-        && !phase.Pacemaker.ActionsOf(diff.Resource, diff.Peer).Any()
-        && !phase.Ocf.ActionsOf(diff.Resource, diff.Peer).Any()
+        && !phase.Pacemaker.GetActions(diff.Resource, diff.Peer).Any()
+        && !phase.Ocf.GetActions(diff.Resource, diff.Peer).Any()
         && FollowsNewInstance(diff, phase);
 
     /// <summary>
@@ -273,7 +273,7 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
         var isFencedByBoth = phase.Pacemaker.HasFenced(diff.Node) && phase.Ocf.HasFenced(diff.Node);
         var areBothStopping = OnlyStopsOrDemotes(phase.Pacemaker, diff) && OnlyStopsOrDemotes(phase.Ocf, diff);
         // A call that was killed has no exit code, and does not count as a failure.
-        var hasFailedOnOcf = phase.Ocf.ActionsOf(diff.Resource, diff.Node).Any(call => call.ExitCode > 0);
+        var hasFailedOnOcf = phase.Ocf.GetActions(diff.Resource, diff.Node).Any(call => call.ExitCode > 0);
         return isFencedByBoth && areBothStopping && !hasFailedOnOcf;
     }
 
@@ -282,9 +282,9 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
     {
         if (diff.Kind is not (Placement or Actions) || phase.HasQuorum(diff.Node)) return false;
         if (phase.ConfigAfter.Cluster.Properties.NoQuorumPolicy == Configuration.NoQuorumPolicy.Freeze) return false;
-        var isStoppedOnlyByOcf = phase.Ocf.ActionsOf(diff.Resource, diff.Node).Any()
+        var isStoppedOnlyByOcf = phase.Ocf.GetActions(diff.Resource, diff.Node).Any()
             && OnlyStopsOrDemotes(phase.Ocf, diff)
-            && !phase.Pacemaker.ActionsOf(diff.Resource, diff.Node).Any();
+            && !phase.Pacemaker.GetActions(diff.Resource, diff.Node).Any();
         return isStoppedOnlyByOcf && phase.Ocf.PlacementBefore.Any(user =>
             user.Node != diff.Node
             && user.Resource != diff.Resource
@@ -295,13 +295,14 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
     /// Matches a resource that Ocf left alone because it, or one of its users, is blocked: a stop has failed, or a call
     /// has failed and the resource has <c>on-fail: block</c> for its monitor.
     /// </summary>
-    private static bool IsHeldByBlockedUser(Difference diff, ComparedPhase phase) =>
+    private static bool IsLeftAloneForBlockedUser(Difference diff, ComparedPhase phase) =>
         diff.Kind is Placement or Actions or Monitors
-        && !phase.Ocf.ActionsOf(diff.Resource, diff.Node).Any()
+        && !phase.Ocf.GetActions(diff.Resource, diff.Node).Any()
         && phase.Ocf.PlacementAfter.Any(user =>
             phase.ConfigAfter.IsOrderedAfter(user.Resource, diff.Resource)
             && CanFailureExplain(diff, failedResource: user.Resource)
-            && phase.Ocf.LastCallOf(user) is { ExitCode: not (0 or Resources.AgentVerdict.RunningPromoted) } failedCall
+            && phase.Ocf
+                .FindLastCall(user) is { ExitCode: not (0 or Resources.AgentVerdict.RunningPromoted) } failedCall
             && (failedCall.Action == "stop"
                 || phase.ConfigAfter[user.Resource]?.OnFail.Monitor == Resources.OnFail.Block));
 
@@ -316,14 +317,14 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
     /// Matches when Ocf has left an instance as it was after its monitor failed. Ocf then neither monitors the instance
     /// nor starts the resources that depend on it.
     /// </summary>
-    private static bool IsBehindFailedProvider(Difference diff, ComparedPhase phase) =>
+    private static bool IsLeftAloneForFailedProvider(Difference diff, ComparedPhase phase) =>
         diff is { Kind: Placement or Actions or Monitors, Ocf: "" }
         && !phase.Ocf.HasActionsFor(diff.Resource)
         && phase.Ocf.PlacementAfter.Any(provider =>
             phase.ConfigAfter.IsOrderedAfter(diff.Resource, provider.Resource)
             && CanFailureExplain(diff, failedResource: provider.Resource)
             && !phase.Pacemaker.HasActionsFor(provider.Resource)
-            && phase.Ocf.LastCallOf(provider) is
+            && phase.Ocf.FindLastCall(provider) is
                 { Action: "monitor", ExitCode: not (0 or Resources.AgentVerdict.RunningPromoted) });
 
     /// <summary>
@@ -372,8 +373,8 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
         var type = diff.Pacemaker + diff.Ocf;
         // "own" is the start or stop of the instance that missed the notification, and "peer" is the announced action.
         // A "pre" is sent when the announced action begins, and a "post" when it ends.
-        return stack.CallsOf(diff.Resource, diff.Node, diff.Action).Any(own =>
-            stack.CallsOf(diff.Resource, diff.Peer, diff.Action).Any(peer => (type, diff.Action) switch
+        return stack.GetCalls(diff.Resource, diff.Node, diff.Action).Any(own =>
+            stack.GetCalls(diff.Resource, diff.Peer, diff.Action).Any(peer => (type, diff.Action) switch
             {
                 ("pre", "start") => own.End > peer.Begin, // The instance had not finished starting.
                 ("post", "start") => own.Begin > peer.End, // The instance had not begun to start.
@@ -413,7 +414,7 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
         // In both cases the resource must depend on a primary that Pacemaker started in this phase.
         return phase.Pacemaker.PlacementAfter.Any(primary =>
             primary.IsPromoted
-            && phase.Pacemaker.CallsOf(primary.Resource, primary.Node, "start").Any()
+            && phase.Pacemaker.GetCalls(primary.Resource, primary.Node, "start").Any()
             && (primary.Node != diff.Node || isClusterStart)
             && phase.ConfigAfter.DependsOn(diff.Resource, primary.Resource));
     }
@@ -434,11 +435,11 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
             && phase.ConfigAfter.DependsOn(diff.Resource, finalPrimary.Resource)
             && phase.ConfigAfter[finalPrimary.Resource]?.CloneOptions is { Notifies: false }
             && IsPromotedHereOnlyByOcf(finalPrimary.Resource)
-            && phase.Ocf.CallsOf(finalPrimary.Resource, finalPrimary.Node, "start").Any());
+            && phase.Ocf.GetCalls(finalPrimary.Resource, finalPrimary.Node, "start").Any());
 
         bool IsPromotedHereOnlyByOcf(string clone) =>
-            !phase.Pacemaker.CallsOf(clone, diff.Node, "promote").Any()
-            && phase.Ocf.CallsOf(clone, diff.Node, "promote").Any();
+            !phase.Pacemaker.GetCalls(clone, diff.Node, "promote").Any()
+            && phase.Ocf.GetCalls(clone, diff.Node, "promote").Any();
     }
 
     /// <summary>

@@ -95,8 +95,8 @@ internal static class KnownVariables
             Reaction.GetMetaAttribute(call, $"notify_{list}_uname").Split(' ', StringSplitOptions.RemoveEmptyEntries);
 
         // An action's list counts only once the transition has reached that action.
-        string[] GetChangedNodes(string list) =>
-            list == action || earlierActions.Contains(list) ? ReadNodeList(list) : [];
+        string[] GetChangedNodes(string listAction) =>
+            listAction == action || earlierActions.Contains(listAction) ? ReadNodeList(listAction) : [];
 
         string FormatNodes(IEnumerable<string> nodes) =>
             string.Join(' ', nodes.Where(IsRelevant).Order(StringComparer.Ordinal));
@@ -108,7 +108,7 @@ internal static class KnownVariables
             if (node == call.Node) return true;
             if (phase.AreSeparated(node, call.Node)) return false;
             var runsSameAction =
-                action is "start" or "stop" && phase.Ocf.CallsOf(call.Resource, node, action).Any();
+                action is "start" or "stop" && phase.Ocf.GetCalls(call.Resource, node, action).Any();
             return !runsSameAction;
         }
     }

@@ -9,18 +9,18 @@ namespace Ocf.TestbedCli;
 /// is the part of a recording between two points at which the cluster had settled. A call is one run of a resource
 /// agent, and an instance is a resource on a particular node. Times are in seconds.
 /// </summary>
-/// <param name="from">The settled point at which the phase begins; null for the start of the cluster.</param>
-/// <param name="to">The settled point at which the phase ends.</param>
-internal sealed class Reaction(Recording recording, RecordedRest? from, RecordedRest to)
+/// <param name="startPoint">The settled point at which the phase begins; null for the start of the cluster.</param>
+/// <param name="endPoint">The settled point at which the phase ends.</param>
+internal sealed class Reaction(Recording recording, RecordedRest? startPoint, RecordedRest endPoint)
 {
     /// <summary>The active instances at the start of the phase.</summary>
-    public IReadOnlyList<RecordedInstance> PlacementBefore => from?.Placement ?? [];
+    public IReadOnlyList<RecordedInstance> PlacementBefore => startPoint?.Placement ?? [];
 
     /// <summary>The active instances at the end of the phase.</summary>
-    public IReadOnlyList<RecordedInstance> PlacementAfter => to.Placement;
+    public IReadOnlyList<RecordedInstance> PlacementAfter => endPoint.Placement;
 
     /// <summary>The views at the end of the phase.</summary>
-    public IReadOnlyList<RecordedView> Views => to.Views;
+    public IReadOnlyList<RecordedView> Views => endPoint.Views;
 
     public IReadOnlyList<RecordedCall> Calls => field ??= [.. recording.Calls.Where(call => IsInPhase(call.Begin))];
 
@@ -48,16 +48,16 @@ internal sealed class Reaction(Recording recording, RecordedRest? from, Recorded
     public static string GetMetaAttribute(RecordedCall call, string name) =>
         call.Environment.GetValueOrDefault($"OCF_RESKEY_CRM_meta_{name}", "").Trim();
 
-    public IEnumerable<RecordedCall> CallsOf(string resource, string node, string action) =>
+    public IEnumerable<RecordedCall> GetCalls(string resource, string node, string action) =>
         Calls.Where(call => (call.Resource, call.Node, call.Action) == (resource, node, action));
 
-    public IEnumerable<RecordedCall> ActionsOf(string resource, string node) =>
+    public IEnumerable<RecordedCall> GetActions(string resource, string node) =>
         Actions.Where(call => (call.Resource, call.Node) == (resource, node));
 
     public bool HasFenced(string node) => Fencings.Any(each => each.Subject == node);
 
     public bool HasRestarted(string resource, string node) =>
-        ActionsOf(resource, node).Select(FormatCall).SequenceEqual(["stop", "start"]);
+        GetActions(resource, node).Select(FormatCall).SequenceEqual(["stop", "start"]);
 
     public bool HasActionsFor(string resource) => Actions.Any(call => call.Resource == resource);
 
@@ -69,16 +69,16 @@ internal sealed class Reaction(Recording recording, RecordedRest? from, Recorded
 
     /// <summary>Returns whether a call for the instance failed in an earlier phase.</summary>
     public bool HasFailedBefore(string resource, string node) =>
-        recording.Calls.Any(call => call.Begin < from?.At && IsFailure(call, resource, node));
+        recording.Calls.Any(call => call.Begin < startPoint?.At && IsFailure(call, resource, node));
 
     /// <summary>Returns the seconds from the last agent call for an instance to the end of the phase.</summary>
     public double GetSecondsSinceLastCall(RecordedInstance instance) =>
         // The later of the two times is used because a call that never ended has no end time.
-        to.At - (LastCallOf(instance) is { } call ? Math.Max(call.Begin, call.End) : 0);
+        endPoint.At - (FindLastCall(instance) is { } call ? Math.Max(call.Begin, call.End) : 0);
 
     /// <summary>Returns the last agent call for an instance, which may be from an earlier phase.</summary>
-    public RecordedCall? LastCallOf(RecordedInstance instance) => recording.Calls.LastOrDefault(
-        call => (call.Resource, call.Node) == (instance.Resource, instance.Node) && call.Begin < to.At);
+    public RecordedCall? FindLastCall(RecordedInstance instance) => recording.Calls.LastOrDefault(
+        call => (call.Resource, call.Node) == (instance.Resource, instance.Node) && call.Begin < endPoint.At);
 
     /// <summary>
     /// Returns whether a monitor that ended before the instance's first action reported a state that differs from the
@@ -86,8 +86,8 @@ internal sealed class Reaction(Recording recording, RecordedRest? from, Recorded
     /// </summary>
     private bool MonitorFoundUnexpectedRole(string resource, string node)
     {
-        if (ActionsOf(resource, node).FirstOrDefault() is not { } firstAction) return false;
-        var earlierMonitors = CallsOf(resource, node, "monitor").Where(call => call.End <= firstAction.Begin);
+        if (GetActions(resource, node).FirstOrDefault() is not { } firstAction) return false;
+        var earlierMonitors = GetCalls(resource, node, "monitor").Where(call => call.End <= firstAction.Begin);
         return earlierMonitors.Any(call =>
             !PlacementBefore.Contains(new(resource, node, IsPromoted: call.ExitCode == AgentVerdict.RunningPromoted)));
     }
@@ -97,5 +97,5 @@ internal sealed class Reaction(Recording recording, RecordedRest? from, Recorded
         && call.ExitCode is not (0 or AgentVerdict.RunningPromoted)
         && call is not { Action: "probe", ExitCode: AgentVerdict.NotRunning };
 
-    private bool IsInPhase(double time) => time >= (from?.At ?? 0) && time < to.At;
+    private bool IsInPhase(double time) => time >= (startPoint?.At ?? 0) && time < endPoint.At;
 }

@@ -26,18 +26,18 @@ internal static class DemoScreen
             var frameIndex = 0;
             while (!stop.IsCancellationRequested)
             {
-                var now = end * Math.Min(1, clock.Elapsed / AnimationDuration);
-                while (frameIndex + 1 < frames.Count && frames[frameIndex + 1].At <= now) frameIndex++;
-                live.UpdateTarget(BuildScreen(frames, frameIndex, now));
+                var virtualTime = end * Math.Min(1, clock.Elapsed / AnimationDuration);
+                while (frameIndex + 1 < frames.Count && frames[frameIndex + 1].At <= virtualTime) frameIndex++;
+                live.UpdateTarget(BuildScreen(frames, frameIndex, virtualTime));
                 live.Refresh();
-                if (now >= end) return;
+                if (virtualTime >= end) return;
                 await Task.Delay(RefreshInterval, CancellationToken.None);
             }
         });
     }
 
     /// <summary>Builds the screen as it looks after the frame with index <paramref name="frameIndex"/>.</summary>
-    public static IRenderable BuildScreen(IReadOnlyList<DemoFrame> frames, int frameIndex, TimeSpan now)
+    public static IRenderable BuildScreen(IReadOnlyList<DemoFrame> frames, int frameIndex, TimeSpan virtualTime)
     {
         var table = new Table().Border(TableBorder.Rounded).Title("[bold]three nodes, one address[/]");
         foreach (var header in (string[])["node", "state", "members it sees", "runs"]) table.AddColumn(header);
@@ -47,7 +47,7 @@ internal static class DemoScreen
             Markup.Escape($"{HumanFormat.RunTime(frame.At),11}  {frame.Description}")).DefaultIfEmpty(" "));
         return new Rows(
             table,
-            new Markup($"[dim]virtual time {Markup.Escape(HumanFormat.RunTime(now))}[/]"),
+            new Markup($"[dim]virtual time {Markup.Escape(HumanFormat.RunTime(virtualTime))}[/]"),
             new Markup(eventText));
     }
 

@@ -16,8 +16,8 @@ namespace Ocf.TestbedCli;
 /// seed or of the whole scenario. The search strategy may run a seed many times, each time with other random choices
 /// or another order of events.
 /// </remarks>
-/// <param name="keepsTraces">Keep the choices of every failure that is shown.</param>
-internal sealed class Campaign(SearchOptions search, Shard shard, int jobs, bool keepsTraces)
+/// <param name="shouldKeepTraces">Keep the choices of every failure that is shown.</param>
+internal sealed class Campaign(SearchOptions search, Shard shard, int jobs, bool shouldKeepTraces)
 {
     /// <summary>
     /// The units of progress per minute. A time-limited search counts its progress in tenths of a second.
@@ -52,18 +52,19 @@ internal sealed class Campaign(SearchOptions search, Shard shard, int jobs, bool
         {
             var seedTally = new Tally(scenario.FileName, scenario.Name, digest, scenario.Outcome);
             var reproduceCommand = search.GetReproduceCommand(scenario.FileName, seed);
-            var exhausted = strategy.Explore(seed, (choices, reordering) =>
+            var hasTriedEveryOrder = strategy.Explore(seed, (choices, reordering) =>
             {
                 var options = RunOptions.Default with { Choices = _ => choices, Reordering = reordering };
                 RunResult run;
                 RunTrace? trace = null;
-                if (keepsTraces)
+                if (shouldKeepTraces)
                     (run, trace) = RunTrace.Record(scenario, seed, options, BuildIdentity.Identity, searchArguments);
                 else run = ScenarioRunner.Run(scenario, seed, options);
 
                 // Report the seed's first failure at once, unless the scenario is expected to fail.
-                var hasHeldSoFar = seedTally.Runs == seedTally.Held;
-                if (scenario.Outcome == Outcome.Pass && hasHeldSoFar && FailureGroups.Headline(run) is { } line)
+                var hasHeldSoFar = seedTally.Runs == seedTally.Passed;
+                if (scenario.Outcome == Outcome.Pass && hasHeldSoFar
+                    && FailureGroups.FormatProgressLine(run) is { } line)
                     progress.NoteFailure($"{scenario.Name}, {line}");
 
                 seedTally.Add(seed, seedTally.Runs, run, reproduceCommand, trace);
@@ -82,7 +83,7 @@ internal sealed class Campaign(SearchOptions search, Shard shard, int jobs, bool
                         values.Count > 0 ? reproduceCommand : ""));
                 return run;
             });
-            seedTally.EndSeed(exhausted);
+            seedTally.EndSeed(hasTriedEveryOrder);
             return seedTally;
         }
 

@@ -47,12 +47,14 @@ internal static class CampaignTables
         var failureTexts = claim.Failures.Select(
             run => $"seed {run.Seed} at {Cell(run.AtSeconds, "F3")} s: {run.Explanation}\n{run.ReproduceCommand}");
         // The JUnit failure type is the kind of the first failure if it has one, and else the kind of the claim.
-        var type = claim.Failures.FirstOrDefault() is { Kind: not "" } first ? first.Kind : claim.Kind;
+        var failureType = claim.Failures.FirstOrDefault() is { Kind: not "" } first ? first.Kind : claim.Kind;
         return GetResult(claim) switch
         {
-            "failed" => new JUnitCase(claim.Id, JUnitResult.Failure, type, claim.Text, string.Join("\n", failureTexts)),
+            "failed" =>
+                new JUnitCase(claim.Id, JUnitResult.Failure, failureType, claim.Text, string.Join("\n", failureTexts)),
             "undecided" => new JUnitCase(
-                claim.Id, JUnitResult.Error, type, claim.Text, $"open in {HumanFormat.Count(claim.Undecided, "run")}"),
+                claim.Id, JUnitResult.Error, failureType, claim.Text,
+                $"open in {HumanFormat.Count(claim.Undecided, "run")}"),
             "unseen" => new JUnitCase(claim.Id, JUnitResult.Skipped, Message: "true in no run"),
             "not-judged" => new JUnitCase(
                 claim.Id, JUnitResult.Skipped, Message: JUnitReport.SkipReason(claim.Judgements)),

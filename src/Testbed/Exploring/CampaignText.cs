@@ -38,12 +38,12 @@ internal static class CampaignText
         var bugs = tally.Bugs > 0 ? $", {HumanFormat.Count(tally.Bugs, "bug")} of Ocf itself" : "";
         writer.WriteLine(
             $"  {HumanFormat.Count(tally.Runs, "run")} of {HumanFormat.Count(tally.Seeds, "seed")}: "
-            + $"{HumanFormat.Number(tally.Held)} " +
+            + $"{HumanFormat.Number(tally.Passed)} " +
             $"held, {HumanFormat.Number(tally.Failed)} failed, {HumanFormat.Number(tally.Undecided)} undecided" + bugs);
 
         // A depth-first search tries different orders of events, and skips those that it assumes to be equivalent.
-        // AssumedEqual describes that assumption, and is null for any other search.
-        if (SearchOptions.Parse(report.Search).AssumedEqual is { } assumedEqual)
+        // EquivalentOrdersDescription describes that assumption, and is null for any other search.
+        if (SearchOptions.Parse(report.Search).EquivalentOrdersDescription is { } assumedEqual)
             WriteCoverage(tally, assumedEqual, writer);
 
         // Print the share of runs in which an exemption applied, if there are any.
@@ -60,7 +60,7 @@ internal static class CampaignText
         JudgementText.WriteNotExercised(unexercisedClaims.Select(claim => claim.Id), writer);
         foreach (var (limit, reproduceCommand) in tally.Limits) Write(limit, reproduceCommand, terminal);
         JudgementText.WriteRemarks(tally.ReportedRemarks, report.IsFailedByRemarks(tally), terminal);
-        foreach (var line in tally.Groups.Lines()) writer.WriteLine($"  {line}");
+        foreach (var line in tally.Groups.FormatReportLines()) writer.WriteLine($"  {line}");
         if (tally.Outcome == Outcome.Unknown) writer.WriteLine("  an exploration: nothing is judged");
     }
 

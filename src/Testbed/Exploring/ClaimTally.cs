@@ -80,7 +80,9 @@ internal sealed class ClaimTally(string id, string kind, string text, int line)
 internal sealed record FoundFailure(
     ulong Seed, long Run, decimal AtSeconds, string Kind, string Explanation, string ReproduceCommand)
 {
-    /// <summary>The recorded choices of the run. Only the process that made the run has them, and only on request.</summary>
+    /// <summary>
+    /// The recorded choices of the run. Only the process that made the run has them, and only on request.
+    /// </summary>
     public RunTrace? Trace { get; init; }
 
     /// <inheritdoc cref="FailedRun.Status"/>

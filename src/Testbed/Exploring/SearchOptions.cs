@@ -60,7 +60,7 @@ internal sealed record SearchOptions(
     /// Describes the orders that a depth-first search treats as equivalent and tries only once; null for a search that
     /// samples.
     /// </summary>
-    public string? AssumedEqual => this switch
+    public string? EquivalentOrdersDescription => this switch
     {
         { Strategy: DepthFirst } => "the orders of inputs of different nodes",
         { IsCoyoteDepthFirst: true } => "the orders of inputs of different nodes, and of timers and heartbeats",
@@ -122,8 +122,8 @@ internal sealed record SearchOptions(
 
     /// <summary>Returns the command line that makes the runs of one seed again.</summary>
     public string GetReproduceCommand(string file, ulong seed) => IsRandom
-        ? new CommandText("sim run", file).RepeatSeed(seed)
-        : $"{new CommandText("sim explore", file).RepeatSeed(seed)} {this}";
+        ? new CommandText("sim run", file).FormatForSeed(seed)
+        : $"{new CommandText("sim explore", file).FormatForSeed(seed)} {this}";
 
     public ISearchStrategy CreateStrategy(Scenario scenario) => Strategy switch
     {
@@ -150,10 +150,10 @@ internal sealed record SearchOptions(
     public static SearchOptions Parse(string arguments)
     {
         var command = new Command("search");
-        var read = AddOptionsTo(command);
+        var readOptions = AddOptionsTo(command);
         var parsed = command.Parse(arguments);
         if (parsed.Errors.Count > 0) throw new FormatException(parsed.Errors[0].Message);
-        return read(parsed);
+        return readOptions(parsed);
     }
 
     /// <summary>Adds the options to a command, and returns a function that reads their values.</summary>

@@ -57,7 +57,7 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
     public long Bugs { get; private set; }
 
     /// <summary>The number of runs that passed.</summary>
-    public long Held => Runs - Failed - Undecided - Bugs;
+    public long Passed => Runs - Failed - Undecided - Bugs;
 
     public long Events { get; private set; }
 
@@ -184,8 +184,8 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
             if (claim.Id == id)
                 return claim;
         var added = new ClaimTally(id, kind, text, line);
-        var isBeforeBug = Claims.Count > 0 && Claims[^1].Kind == ClaimTally.Bug;
-        Claims.Insert(isBeforeBug ? Claims.Count - 1 : Claims.Count, added);
+        var isLastEntryForBugs = Claims.Count > 0 && Claims[^1].Kind == ClaimTally.Bug;
+        Claims.Insert(isLastEntryForBugs ? Claims.Count - 1 : Claims.Count, added);
         return added;
     }
 }

@@ -11,22 +11,22 @@ internal sealed class FailoverLog
     public FailoverLog(IEnumerable<string> lines) => _lines =
     [
         .. from text in lines
-           let read = LogFact.Read(text)
-           where read is not null
-           orderby read.Value.At
-           select new Line(read.Value.At, read.Value.Fact),
+           let parsed = LogFact.Read(text)
+           where parsed is not null
+           orderby parsed.Value.At
+           select new Line(parsed.Value.At, parsed.Value.Fact),
     ];
 
     /// <summary>Finds the failover after the death of a node. Returns null if the logs lack a phase of it.</summary>
     /// <param name="until">When the next node died.</param>
-    public Failover? Find(string node, DateTimeOffset diedAt, DateTimeOffset until)
+    public Failover? Find(string deadNode, DateTimeOffset diedAt, DateTimeOffset until)
     {
         Line[] lines = [.. _lines.Where(line => line.At >= diedAt && line.At < until)];
-        var contactLost = FindFirst(LogEvent.ContactLost, namesNode: true);
+        var contactLost = FindFirst(LogEvent.ContactLost, includesDeadNode: true);
         // The view of interest is the first one without the dead node.
-        var viewInstalled = FindFirst(LogEvent.ViewInstalled, namesNode: false);
-        var fenceBegun = FindFirst(LogEvent.FenceBegun, namesNode: true);
-        var fenceConfirmed = FindFirst(LogEvent.FenceConfirmed, namesNode: true);
+        var viewInstalled = FindFirst(LogEvent.ViewInstalled, includesDeadNode: false);
+        var fenceBegun = FindFirst(LogEvent.FenceBegun, includesDeadNode: true);
+        var fenceConfirmed = FindFirst(LogEvent.FenceConfirmed, includesDeadNode: true);
         var resourceStarted = Array.Find(lines, line => line.Fact.Event == LogEvent.ResourceStarted);
         if (contactLost is null || viewInstalled is null) return null;
         if (fenceBegun is null || fenceConfirmed is null || resourceStarted is null) return null;
@@ -38,8 +38,9 @@ internal sealed class FailoverLog
                 agentCalledAt - diedAt, resourceStarted.At - diedAt]);
 
         // Finds the first such event that has the dead node among its subjects, or the first that does not.
-        Line? FindFirst(LogEvent logEvent, bool namesNode) =>
-            Array.Find(lines, line => line.Fact.Event == logEvent && line.Fact.Subjects.Contains(node) == namesNode);
+        Line? FindFirst(LogEvent logEvent, bool includesDeadNode) =>
+            Array.Find(lines, line =>
+                line.Fact.Event == logEvent && line.Fact.Subjects.Contains(deadNode) == includesDeadNode);
     }
 
     private sealed record Line(DateTimeOffset At, LogFact Fact);

@@ -21,7 +21,7 @@ internal sealed class TimedCluster : IDisposable
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ocf-moves-");
     private readonly List<PinnedProcess> _nodes = [];
-    private int _operationCount;
+    private int _measurementCount;
 
     private string AgentScript => $"""
         #!/bin/bash
@@ -76,8 +76,8 @@ internal sealed class TimedCluster : IDisposable
         var currentNumber = currentNode[^1] - '0';
         var target = $"n{currentNumber % NodeCount + 1}";
         // One node issues a full round of moves, and then the next node takes over.
-        var issuerNumber = _operationCount / NodeCount % NodeCount + 1;
-        _operationCount++;
+        var issuerNumber = _measurementCount / NodeCount % NodeCount + 1;
+        _measurementCount++;
         var orders = new Cluster(GetPath($"s{issuerNumber}")).Orders;
         // Begin at a random point of the monitor interval.
         await Task.Delay(MonitorInterval * (1 + Random.Shared.NextDouble()), stop);
@@ -93,8 +93,8 @@ internal sealed class TimedCluster : IDisposable
     /// <returns>How long the restart took beyond one interval and the time of the agent.</returns>
     public async Task<TimeSpan> MeasureRestartAsync(CancellationToken stop)
     {
-        var isMoveDue = _operationCount % 10 == 0;
-        _operationCount++;
+        var isMoveDue = _measurementCount % 10 == 0;
+        _measurementCount++;
         if (isMoveDue) await MeasureMoveAsync(stop);
         var actionsUntilMonitor = await PollLogAsync(calls => calls[^1].Action == "monitor", stop);
         var node = actionsUntilMonitor[^1].Node;

@@ -7,7 +7,7 @@ namespace Ocf.TestbedCli;
 /// <param name="window">The maximum number of messages in flight.</param>
 /// <param name="rate">Messages a second, sent each millisecond; zero to keep the window full.</param>
 /// <param name="duration">How long it measures.</param>
-internal sealed class GroupLoad(int size, int window, int rate, TimeSpan duration)
+internal sealed class GroupLoad(int messageBytes, int window, int rate, TimeSpan duration)
 {
     /// <summary>The maximum number of bytes in flight, regardless of the window.</summary>
     private const int MaxBytesInFlight = 4 << 20;
@@ -23,7 +23,7 @@ internal sealed class GroupLoad(int size, int window, int rate, TimeSpan duratio
     private static readonly TimeSpan CoolDown = TimeSpan.FromMilliseconds(250);
 
     /// <summary>One reusable buffer for each message in flight, so the length is the effective window.</summary>
-    private readonly byte[]?[] _buffers = new byte[Math.Clamp(MaxBytesInFlight / size, 1, window)][];
+    private readonly byte[]?[] _buffers = new byte[Math.Clamp(MaxBytesInFlight / messageBytes, 1, window)][];
     private readonly List<TimeSpan> _latencies = [];
     private readonly TaskCompletionSource _finished = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -113,12 +113,12 @@ internal sealed class GroupLoad(int size, int window, int rate, TimeSpan duratio
     /// Sends until <c>count</c> messages have been sent in total, or the window is full. Each message begins with the
     /// timestamp of its sending.
     /// </summary>
-    private void SendUpTo(Group membership, long count)
+    private void SendUpTo(Group membership, long totalCount)
     {
-        for (; _sent < count && _sent - Volatile.Read(ref _received) < _buffers.Length; _sent++)
+        for (; _sent < totalCount && _sent - Volatile.Read(ref _received) < _buffers.Length; _sent++)
         {
             var slot = _sent % _buffers.Length;
-            var message = _buffers[slot] ?? new byte[size];
+            var message = _buffers[slot] ?? new byte[messageBytes];
             _buffers[slot] = message;
             BitConverter.TryWriteBytes(message, Stopwatch.GetTimestamp());
             _ = membership.SendAsync(message);

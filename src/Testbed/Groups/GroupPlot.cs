@@ -11,10 +11,10 @@ internal static class GroupPlot
 {
     private static readonly string[] Colors = ["#4477AA", "#EE6677", "#CCBB44"];
 
-    public static void Save(IReadOnlyList<GroupMeasurement> figures, string path)
+    public static void Save(IReadOnlyList<GroupMeasurement> measurements, string path)
     {
         // Plot only the runs at full speed, for which the offered rate is zero.
-        GroupMeasurement[] unpaced = [.. figures.Where(each => each.Offered == 0)];
+        GroupMeasurement[] unpaced = [.. measurements.Where(each => each.Offered == 0)];
         var plots = new Multiplot();
         plots.AddPlots(2);
         Draw(plots.GetPlot(0), unpaced, each => each.Rate, "messages a second");
@@ -25,10 +25,11 @@ internal static class GroupPlot
     /// <summary>
     /// Draws the figures as points on a logarithmic axis, because the rates span three powers of ten.
     /// </summary>
-    private static void Draw(Plot plot, GroupMeasurement[] figures, Func<GroupMeasurement, long> value, string label)
+    private static void Draw(
+        Plot plot, GroupMeasurement[] measurements, Func<GroupMeasurement, long> value, string label)
     {
-        var loads = figures.Select(FormatLoad).Distinct().ToList();
-        foreach (var (index, stack) in figures.GroupBy(each => each.Stack).Index())
+        var loads = measurements.Select(FormatLoad).Distinct().ToList();
+        foreach (var (index, stack) in measurements.GroupBy(each => each.Stack).Index())
         {
             // Shift each stack sideways a little, so that the points of one load do not cover each other.
             double[] xs = [.. stack.Select(each => loads.IndexOf(FormatLoad(each)) + (index - 1) * 0.12)];
@@ -52,6 +53,6 @@ internal static class GroupPlot
         plot.ShowLegend(Edge.Right);
     }
 
-    private static string FormatLoad(GroupMeasurement figure) =>
-        $"{figure.Bytes} B\n{HumanFormat.Count(figure.Senders, "sender")}\n{figure.Window} each";
+    private static string FormatLoad(GroupMeasurement measurement) =>
+        $"{measurement.Bytes} B\n{HumanFormat.Count(measurement.Senders, "sender")}\n{measurement.Window} each";
 }

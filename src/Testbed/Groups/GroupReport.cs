@@ -38,12 +38,12 @@ internal static class GroupReport
         var command = new Command("report", "Write table and plot of what 'bench' has measured") { file, outputFolder };
         command.SetAction(parsed =>
         {
-            var figures = Read(parsed.GetRequiredValue(file).FullName);
+            var measurements = Read(parsed.GetRequiredValue(file).FullName);
             var folder = parsed.GetRequiredValue(outputFolder);
-            string[] page = [.. FormatPage(figures)];
+            string[] page = [.. FormatPage(measurements)];
             Directory.CreateDirectory(folder);
             File.WriteAllLines(Path.Combine(folder, "groups.md"), page);
-            GroupPlot.Save(figures, Path.Combine(folder, "groups.png"));
+            GroupPlot.Save(measurements, Path.Combine(folder, "groups.png"));
             foreach (var line in page) terminal.Output.WriteLine(line);
         });
         return command;
@@ -95,7 +95,7 @@ internal static class GroupReport
         return (round, new GroupMeasurement(fields[0], bytes, senders, window, senders * offered, rate, p50, p99));
     }
 
-    private static IEnumerable<string> FormatPage(GroupMeasurement[] figures) =>
+    private static IEnumerable<string> FormatPage(GroupMeasurement[] measurements) =>
     [
         "# Ordered group messages", "",
         "Made by `tests/Testbed.Tests/Groups/against-corosync.sh`, in one sitting: three nodes on "
@@ -111,21 +111,23 @@ internal static class GroupReport
         "highest rate. Ocf's are those of its fastest window that has a lower p99 than that.", "",
         "| bytes | senders | Corosync at its fastest | Ocf | window | times the rate |",
         "|--:|--:|--:|--:|--:|--:|",
-        .. figures.Where(each => each.Offered == 0).GroupBy(each => (each.Bytes, each.Senders)).Select(FormatPeakRow),
+        .. measurements.Where(each => each.Offered == 0).GroupBy(each => (each.Bytes, each.Senders))
+            .Select(FormatPeakRow),
         "", "## The same load for both", "",
         "Each line compares Ocf with the transport of Corosync that is faster under that load, or at a fixed rate with",
         "the one that has the lower p99.", "",
         "| bytes | senders | window | offered/s | times the rate | p99, Ocf : Corosync |", "|--:|--:|--:|--:|--:|---|",
-        .. figures.GroupBy(FormatLoadCells).Select(load => $"{load.Key} {FormatComparison([.. load])} |"),
+        .. measurements.GroupBy(FormatLoadCells).Select(load => $"{load.Key} {FormatComparison([.. load])} |"),
         "", "## All figures", "",
         "| bytes | senders | window | offered/s | stack | messages/s | p50 | p99 |",
         "|--:|--:|--:|--:|---|--:|--:|--:|",
-        .. figures.Select(
+        .. measurements.Select(
             each => $"{FormatLoadCells(each)} {each.Stack} | {each.Rate} | {each.P50} us | {each.P99} us |"),
     ];
 
-    private static string FormatLoadCells(GroupMeasurement figure) =>
-        $"| {figure.Bytes} | {figure.Senders} | {figure.Window} | {(figure.Offered == 0 ? "all" : figure.Offered)} |";
+    private static string FormatLoadCells(GroupMeasurement measurement) =>
+        $"| {measurement.Bytes} | {measurement.Senders} | {measurement.Window} | "
+        + $"{(measurement.Offered == 0 ? "all" : measurement.Offered)} |";
 
     /// <summary>Formats a row of the table of peak rates.</summary>
     private static string FormatPeakRow(IGrouping<(int Bytes, int Senders), GroupMeasurement> load)

@@ -40,11 +40,11 @@ internal static class HistoryCommand
         }
     }
 
-    private static int Check(IReadOnlyList<GroupEntry> history, bool sameView, Terminal terminal)
+    private static int Check(IReadOnlyList<GroupEntry> history, bool skipsSendingViewRule, Terminal terminal)
     {
         // With --same-view, skip the rule SendingView, which demands that a message is delivered in the view in which
         // it was sent. GroupJudge checks all rules except the one that is passed to it.
-        var checker = sameView ? new GroupJudge(GroupJudge.SendingView) : new GroupJudge();
+        var checker = skipsSendingViewRule ? new GroupJudge(GroupJudge.SendingView) : new GroupJudge();
         foreach (var entry in history) checker.Add(entry);
         checker.End();
         foreach (var rule in checker.Rules)

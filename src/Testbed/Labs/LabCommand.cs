@@ -63,7 +63,7 @@ internal static class LabCommand
     {
         var scenarios = ScenarioFiles.Load(files, terminal);
         LabStacks.CheckRequirements(
-            [.. scenarios.Select(each => each.For(SeedOf(each)))], stack, isComparison: false, terminal);
+            [.. scenarios.Select(each => each.For(GetSeed(each)))], stack, isComparison: false, terminal);
         // A scenario may need an earlier release of Ocf, which must be built first.
         foreach (var scenario in scenarios)
         {
@@ -81,7 +81,7 @@ internal static class LabCommand
             var code = await LabLauncher.RunAsync(
                 [
                     "real", "inside", .. reportOptions, "--result-name", name, "--stack", stack.ToArgument(), path,
-                    scenario.FileName, $"{SeedOf(scenario)}",
+                    scenario.FileName, $"{GetSeed(scenario)}",
                 ],
                 logFolder);
             if (code == ExitCode.Interrupted) return code;
@@ -92,7 +92,7 @@ internal static class LabCommand
 
         return worst;
 
-        ulong SeedOf(Scenario scenario) => seed ?? scenario.Seeds.All().First();
+        ulong GetSeed(Scenario scenario) => seed ?? scenario.Seeds.All().First();
     }
 
     /// <summary>Creates the hidden command that <c>run</c> launches in the namespaces of each lab.</summary>

@@ -11,7 +11,7 @@ internal static class LabReport
 {
     public static ScenarioReport Create(Scenario scenario, LabResult result, LabStack stack)
     {
-        var reproduceCommand = new CommandText("real run", scenario.FileName).RepeatSeed(result.Seed)
+        var reproduceCommand = new CommandText("real run", scenario.FileName).FormatForSeed(result.Seed)
             + (stack == LabStack.Ocf ? "" : $" --stack {stack.ToArgument()}");
         var metrics = new MetricTable(scenario.Testbed);
         metrics.Add(result.Seed, result.Values);
@@ -75,8 +75,8 @@ internal static class LabReport
     private static ClaimReport CreateClaimReport(ClaimResult claim, LabResult result, string reproduceCommand)
     {
         // A lab makes only one run, which cannot refute a claim that needs to be true in only some runs.
-        var isUnseen = claim is { Claim.Kind: ClaimKind.Sometimes, Seen: false };
-        var verdict = isUnseen ? Verdict.Undecided : claim.Verdict;
+        var wasNeverTrue = claim is { Claim.Kind: ClaimKind.Sometimes, Seen: false };
+        var verdict = wasNeverTrue ? Verdict.Undecided : claim.Verdict;
         var failures = verdict == Verdict.Held
             ? []
             : new List<FailedRun> { new(result.Seed, claim.At, claim.Kind, claim.Explanation, reproduceCommand) };

@@ -66,13 +66,13 @@ internal sealed record GrayCell(GrayDegradation Degradation, bool IsCoordinator,
     {
         // The last node is the one that dies. In the template, WAY is the kind of degradation, SICK the degraded node,
         // LOST the dead node, BOARDS the fence devices, and WELL the condition that some healthy node was fenced.
-        var isHealthyNodeFencedTerms =
+        var healthyNodeFencedConditions =
             Enumerable.Range(1, Nodes - 1).Where(node => node != DegradedNode).Select(node => $"fenced(n{node})");
         return EmbeddedScenario.ReadText("Matrix.gray.yaml")
             .Replace("FAULT", Degradation.Fault)
             .Replace("NAME", Name)
             .Replace("WAY", Degradation.Name)
-            .Replace("WELL", string.Join(" or ", isHealthyNodeFencedTerms))
+            .Replace("WELL", string.Join(" or ", healthyNodeFencedConditions))
             .Replace("SICK", $"n{DegradedNode}")
             .Replace("LOST", $"n{Nodes}")
             .Replace("BOARDS", string.Join(", ", Enumerable.Range(1, Nodes).Select(FormatFenceDevice)))

@@ -25,7 +25,7 @@ internal static class GrayReport
     {
         foreach (var row in rows.Where(row => !row.MeetsBounds))
         {
-            var runCommand = new CommandText("sim run", $"cells/{row.Cell.Name}.yaml").RepeatSeed(row.WorstSeed);
+            var runCommand = new CommandText("sim run", $"cells/{row.Cell.Name}.yaml").FormatForSeed(row.WorstSeed);
             writer.WriteLine($"{row.Cell.Name}: {row.MissedRequirements}");
             writer.WriteLine(
                 $"  {CommandText.Program} sim matrix --only {row.Cell.Name} --write cells && {runCommand}");
@@ -48,7 +48,7 @@ internal static class GrayReport
         FormatSeconds(row.GetFailoverPercentile(99)),
         FormatSeconds(row.GetFailoverPercentile(100)),
         FormatSeconds(row.Baseline),
-        FormatSeconds(row.Bound),
+        FormatSeconds(row.FailoverBound),
         Cell(row.MaxViewCount),
         Cell(row.HealthyFencedRuns),
         row.BrokenInvariants,

@@ -14,7 +14,7 @@ internal sealed record GrayRow(GrayCell Cell, IReadOnlyList<GrayRun> Runs, TimeS
     private readonly long[] _sortedFailoverTicks = [.. Runs.Select(run => run.Failover.Ticks).Order()];
 
     /// <summary>The limit on the p99 of the failover time.</summary>
-    public TimeSpan Bound => Cell.GetFailoverBound(Baseline);
+    public TimeSpan FailoverBound => Cell.GetFailoverBound(Baseline);
 
     public long MaxViewCount => Runs.Max(run => run.Views);
 
@@ -37,7 +37,7 @@ internal sealed record GrayRow(GrayCell Cell, IReadOnlyList<GrayRun> Runs, TimeS
     public ulong WorstSeed => Runs
         .OrderByDescending(run => run.IsHealthyNodeFenced)
         .ThenByDescending(run => run.BrokenInvariant != "")
-        .ThenByDescending(run => GetFailoverPercentile(99) > Bound ? run.Failover.Ticks : run.Views)
+        .ThenByDescending(run => GetFailoverPercentile(99) > FailoverBound ? run.Failover.Ticks : run.Views)
         .First().Seed;
 
     public TimeSpan GetFailoverPercentile(int percentile) =>
@@ -48,9 +48,9 @@ internal sealed record GrayRow(GrayCell Cell, IReadOnlyList<GrayRun> Runs, TimeS
         if (HealthyFencedRuns > 0)
             yield return $"a healthy node fenced in {HumanFormat.Count(HealthyFencedRuns, "run")}";
         if (BrokenInvariants != "") yield return $"broken: {BrokenInvariants}";
-        if (GetFailoverPercentile(99) > Bound)
+        if (GetFailoverPercentile(99) > FailoverBound)
         {
-            var excess = RoundToTenths(GetFailoverPercentile(99) - Bound);
+            var excess = RoundToTenths(GetFailoverPercentile(99) - FailoverBound);
             yield return $"failover {HumanFormat.ExactDuration(excess)} too long";
         }
 

@@ -16,38 +16,38 @@ internal static class MatrixCommand
 {
     public static Command Create(Terminal terminal)
     {
-        var seeds = SeedOptions.CreateSeedsOption();
-        seeds.Description = "Run each cell with these seeds (default: 1..100)";
-        var only = new Option<string>("--only")
+        var seedsOption = SeedOptions.CreateSeedsOption();
+        seedsOption.Description = "Run each cell with these seeds (default: 1..100)";
+        var filterOption = new Option<string>("--only")
         {
             Description = "Only the cells whose names contain this, such as loss or member-5",
             HelpName = "TEXT",
             DefaultValueFactory = _ => "",
         };
-        var folder = new Option<string>("--to")
+        var reportFolderOption = new Option<string>("--to")
         {
             Description = "Where gray.csv and gray.md go",
             HelpName = "DIR",
             DefaultValueFactory = _ => "reports",
         };
-        var write = new Option<string>("--write")
+        var scenarioFolderOption = new Option<string>("--write")
         {
             Description = "Write the scenarios of the cells to this folder instead of running them",
             HelpName = "DIR",
         };
         var command = new Command("matrix", "Measure what a degraded node does to the failover of another one")
         {
-            seeds, only, folder, write,
+            seedsOption, filterOption, reportFolderOption, scenarioFolderOption,
         };
         command.SetAction((parsed, stop) =>
         {
-            var name = parsed.GetValue(only) ?? "";
+            var name = parsed.GetValue(filterOption) ?? "";
             GrayCell[] cells = [.. GrayCell.All.Where(cell => cell.Name.Contains(name))];
             if (cells.Length == 0) throw new CommandFailure(ExitCode.Usage, $"no cell has '{name}' in its name");
-            var seedSet = parsed.GetValue(seeds) ?? new SeedSet([new SeedRange(First: 1, Count: 100)]);
-            return Task.FromResult(parsed.GetValue(write) is { } target
+            var seedSet = parsed.GetValue(seedsOption) ?? new SeedSet([new SeedRange(First: 1, Count: 100)]);
+            return Task.FromResult(parsed.GetValue(scenarioFolderOption) is { } target
                 ? WriteScenarios(cells, seedSet, target, terminal, stop)
-                : Run(cells, seedSet, parsed.GetValue(folder) ?? ".", terminal, stop));
+                : Run(cells, seedSet, parsed.GetValue(reportFolderOption) ?? ".", terminal, stop));
         });
         return command;
     }

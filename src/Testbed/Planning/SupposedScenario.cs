@@ -34,7 +34,7 @@ internal sealed class SupposedScenario(HypotheticalCluster supposed, SchedulerIn
             throw new CommandFailure(
                 ExitCode.Usage, "--over-time cannot suppose a quorum, or a ticket in standby; leave that option out");
         var models = new RehearsalModels(
-            supposed.Cluster, new KnownTimes(new(), new(), supposed.History), useGuesses: false).Text;
+            supposed.Cluster, new KnownTimes(new(), new(), supposed.History), useGuesses: false).ScenarioText;
         var steps = SetupSteps().Concat(PlacementSteps()).Concat(EventSteps());
         var text = $"""
             ocf: 1

@@ -23,7 +23,8 @@ internal sealed class AcceptedFailures(IReadOnlyList<Acceptance> all)
     {
         string[] services = [.. RehearsedService.ListFor(cluster).Select(each => each.Id)];
         string[] faults =
-            [.. RehearsedFault.For(cluster).Select(each => each.Name), RehearsalSwarm.Name, FailureLine.AnyFault];
+            [.. RehearsedFault.ListForCluster(cluster).Select(each => each.Name), RehearsalSwarm.Name,
+                FailureLine.AnyFault];
         var lines = Encoding.UTF8.GetString(InputFiles.ReadBytes(path)).TrimStart('\uFEFF').Split('\n');
         var acceptances = new List<Acceptance>();
         foreach (var (i, line) in lines.Index())

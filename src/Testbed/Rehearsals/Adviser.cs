@@ -13,7 +13,7 @@ internal sealed record Advice(RehearsalRow Before, RehearsalRow? After, string? 
     /// <summary>
     /// Whether the problem affects Pacemaker, Ocf or both; null if the input is a <c>cluster.yaml</c>.
     /// </summary>
-    public Attribution? Whose { get; init; }
+    public Attribution? Attribution { get; init; }
 
     /// <summary>The shell commands that apply the change to the Pacemaker cluster.</summary>
     public IReadOnlyList<string> Commands { get; init; } = [];
@@ -37,9 +37,9 @@ internal sealed record Advice(RehearsalRow Before, RehearsalRow? After, string? 
 /// </summary>
 /// <remarks>
 /// A row is the result of one fault for one service, over several seeds. Its <c>WorstOutage</c> is its worst run, or
-/// null if the service never ran. That outage's <c>Broken</c> is the safety invariant that the service violated, or
-/// null if it violated none. A row "recovers safely" if the service always came back and violated no invariant. A
-/// remedy consists of fixes, each of which is one change of the configuration.
+/// null if the service never ran. That outage's <c>BlamedViolation</c> is the safety invariant that the service
+/// violated, or null if it violated none. A row "recovers safely" if the service always came back and violated no
+/// invariant. A remedy consists of fixes, each of which is one change of the configuration.
 /// </remarks>
 /// <param name="origin">The Pacemaker cluster that was imported; null if the input is a <c>cluster.yaml</c>.</param>
 internal sealed class Adviser(
@@ -66,7 +66,7 @@ internal sealed class Adviser(
     /// </summary>
     public List<Advice> Advise()
     {
-        List<Advice> advice = [.. AdviseOnIdleServices([.. rows.Where(row => row.WorstOutage is null)])];
+        List<Advice> advice = [.. AdviseOnServicesThatNeverRan([.. rows.Where(row => row.WorstOutage is null)])];
         var problems = rows
             .Where(row => row.WorstOutage is not null && (row.HasFailed || row.WorstDowntime > MinDowntimeGain))
             .GroupBy(row => (row.Fault.Name, row.WorstOutage?.Cause, ViolatesInvariant(row)));
@@ -80,9 +80,9 @@ internal sealed class Adviser(
     public SwarmFailure Advise(SwarmFailure failure)
     {
         var rejected = new List<string>();
-        foreach (var remedy in _remedies.ForRandomFaults(failure.Service))
+        foreach (var remedy in _remedies.ProposeForRandomFaults(failure.Service))
         {
-            if (Apply(remedy) is not { } changed) continue;
+            if (TryApplyRemedy(remedy) is not { } changed) continue;
             var swarm = new RehearsalSwarm(changed, runner.Seeds, cluster.SettleTime);
             var seeds = runner.Seeds.All().Union(failure.Seeds).ToList();
             runner.Run(swarm, seeds, seeds.Count, $"trying: {remedy.Text}");
@@ -107,13 +107,13 @@ internal sealed class Adviser(
         };
     }
 
-    private static bool ViolatesInvariant(RehearsalRow row) => row.WorstOutage?.Broken is not null;
+    private static bool ViolatesInvariant(RehearsalRow row) => row.WorstOutage?.BlamedViolation is not null;
 
     /// <summary>Advises on services that never ran. A remedy helps if it makes the service run.</summary>
-    private IEnumerable<Advice> AdviseOnIdleServices(List<RehearsalRow> idle)
+    private IEnumerable<Advice> AdviseOnServicesThatNeverRan(List<RehearsalRow> neverRanRows)
     {
-        List<Remedy> remedies = idle.Count == 0 ? [] : [.. _remedies.For(idle)];
-        return idle.Select(row =>
+        List<Remedy> remedies = neverRanRows.Count == 0 ? [] : [.. _remedies.ProposeForOutage(neverRanRows)];
+        return neverRanRows.Select(row =>
         {
             var helpful = remedies.Find(remedy => MakesServiceRun(remedy, row));
             // The remedies before the helpful one were tried in vain. If none helps, that is all of them.
@@ -123,7 +123,7 @@ internal sealed class Adviser(
     }
 
     private bool MakesServiceRun(Remedy remedy, RehearsalRow row) =>
-        Apply(remedy) is { } changed && changed.RunningServices.Any(service => service.Id == row.Service.Id);
+        TryApplyRemedy(remedy) is { } changed && changed.RunningServices.Any(service => service.Id == row.Service.Id);
 
     /// <summary>
     /// Builds the advice for a row. A problem that only Ocf has gets no commands for the Pacemaker cluster.
@@ -133,7 +133,7 @@ internal sealed class Adviser(
         var attribution = _attributor?.Attribute(before, remedy);
         return new Advice(before, after, remedy?.Text, [.. rejected])
         {
-            Whose = attribution,
+            Attribution = attribution,
             Fixes = remedy?.Fixes ?? [],
             Commands = remedy is null || attribution?.Owner == FindingOwner.OnlyOcf ? [] : GetCommands(remedy),
         };
@@ -158,10 +158,11 @@ internal sealed class Adviser(
         // First try the remedies that proved harmless for an earlier fault. They are probably advised already, and then
         // cost the administrator nothing more.
         var candidates =
-            _remedies.For(unresolved).OrderByDescending(each => _isHarmless.GetValueOrDefault(each.Key)).ToList();
+            _remedies.ProposeForOutage(unresolved).OrderByDescending(each => _isHarmless.GetValueOrDefault(each.Key))
+                .ToList();
         foreach (var remedy in candidates)
         {
-            if (unresolved.Count == 0 || Apply(remedy) is not { } changed) continue;
+            if (unresolved.Count == 0 || TryApplyRemedy(remedy) is not { } changed) continue;
             var (improved, isHarmful) = EvaluateRemedy(remedy, changed, unresolved);
             var (smallestRemedy, gains) = MinimizeRemedy(remedy, improved);
             foreach (var (before, after) in gains)
@@ -209,10 +210,10 @@ internal sealed class Adviser(
     {
         if (gains.Count == 0) return (remedy, gains);
         var helped = gains.ConvertAll(each => each.Before);
-        foreach (var part in _remedies.For(helped))
+        foreach (var part in _remedies.ProposeForOutage(helped))
         {
             if (!IsSmallerVersion(part, remedy)) continue;
-            if (Apply(part) is not { } changed || !IsHarmless(part, changed)) continue;
+            if (TryApplyRemedy(part) is not { } changed || !IsHarmless(part, changed)) continue;
             var partGains = FindImprovedRows(helped, changed, runner.Seeds, $"trying: {part.Text}");
             if (partGains.Count == gains.Count) return (part, partGains);
         }
@@ -236,12 +237,13 @@ internal sealed class Adviser(
     {
         // Advise() groups the rows by whether they violate an invariant, so the first row speaks for all.
         if (unresolved.Count == 0 || !ViolatesInvariant(unresolved[0])) yield break;
-        foreach (var remedy in _remedies.For(unresolved).ToList())
+        foreach (var remedy in _remedies.ProposeForOutage(unresolved).ToList())
         {
-            if (unresolved.Count == 0 || Apply(remedy) is not { } changed || !IsHarmless(remedy, changed)) continue;
+            if (unresolved.Count == 0 || TryApplyRemedy(remedy) is not { } changed || !IsHarmless(remedy, changed))
+                continue;
             foreach (var (before, after) in RunTrial(unresolved, changed, runner.Seeds, $"trying: {remedy.Text}"))
             {
-                var runsSafely = after.WorstOutage is { Broken: null };
+                var runsSafely = after.WorstOutage is { BlamedViolation: null };
                 if (!runsSafely) continue;
                 var wasUnresolved = unresolved.Remove(before);
                 if (wasUnresolved) yield return CreateAdvice(before, after, remedy, rejected: []);
@@ -270,7 +272,7 @@ internal sealed class Adviser(
     private List<(RehearsalRow Before, RehearsalRow After)> RunTrial(
         List<RehearsalRow> unresolved, RehearsedCluster changed, SeedSet seeds, string phase) =>
     [
-        .. from fault in unresolved[0].Fault.EquivalentIn(changed.Original)
+        .. from fault in unresolved[0].Fault.FindEquivalentIn(changed.Original)
            from after in runner.Run(changed, fault, seeds, phase)
            join before in unresolved on after.Name equals before.Name
            select (before, after),
@@ -294,7 +296,7 @@ internal sealed class Adviser(
         bool SurvivesOtherFaults()
         {
             var results = runner.Run(
-                changed, [.. RehearsedFault.For(changed.Original)], SingleSeed(runner.Seeds.All().First()),
+                changed, [.. RehearsedFault.ListForCluster(changed.Original)], SingleSeed(runner.Seeds.All().First()),
                 $"checking the other faults: {remedy.Text}");
             return !results.Any(HasRegressed);
         }
@@ -308,7 +310,7 @@ internal sealed class Adviser(
     }
 
     /// <summary>Returns the cluster with the remedy applied, or null if Ocf refuses that configuration.</summary>
-    private RehearsedCluster? Apply(Remedy remedy)
+    private RehearsedCluster? TryApplyRemedy(Remedy remedy)
     {
         if (_changedClusters.TryGetValue(remedy.Key, out var cached)) return cached;
         var changed = cluster.TryApply(remedy);

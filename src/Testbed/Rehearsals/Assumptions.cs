@@ -43,9 +43,9 @@ internal sealed class Assumptions(ClusterConfiguration configuration, RehearsedC
         }
 
         // The DLM is the Linux kernel's distributed lock manager, which cluster file systems use.
-        var locking = JoinServiceIds(each => each.UsesDlm);
-        if (locking != "")
-            yield return $"{locking}: blocked on all nodes from the loss of one until its fencing is confirmed, "
+        var dlmServiceIds = JoinServiceIds(each => each.UsesDlm);
+        if (dlmServiceIds != "")
+            yield return $"{dlmServiceIds}: blocked on all nodes from the loss of one until its fencing is confirmed, "
                 + "and without quorum, as the kernel's DLM is. The replay of a journal comes on top. "
                 + "A real node that returns before its fencing is fenced all the same.";
         if (KernelDlm.ExplainWeakFencing(configuration) is { } objection)
@@ -56,9 +56,10 @@ internal sealed class Assumptions(ClusterConfiguration configuration, RehearsedC
     {
         var unmanaged =
             configuration.Groups.Where(each => !each.IsLookedAfter || configuration.Properties.MaintenanceMode);
-        var ids = Rehearsal.FormatList(unmanaged.Select(ClientService.GetServiceId));
-        if (ids != "")
-            yield return $"{ids}: rehearsed as managed. While unmanaged or in maintenance, nothing is recovered.";
+        var unmanagedIds = Rehearsal.FormatList(unmanaged.Select(ClientService.GetServiceId));
+        if (unmanagedIds != "")
+            yield return $"{unmanagedIds}: rehearsed as managed. While unmanaged or in maintenance, nothing "
+                + $"is recovered.";
         var rehearsedIds = cluster.Services.Select(each => each.Id);
         var disabledIds = configuration.Groups.Select(ClientService.GetServiceId).Except(rehearsedIds);
         var disabled = Rehearsal.FormatList(disabledIds);
@@ -67,10 +68,11 @@ internal sealed class Assumptions(ClusterConfiguration configuration, RehearsedC
         // StartedMembers counts the members of a group that come before its first disabled one.
         foreach (var group in configuration.Groups.Where(each => each is { Started: true, StartedMembers: > 0 }))
         {
-            var idle = group.Members.Skip(group.StartedMembers).Select(each => each.Id).ToList();
-            if (idle is [var first, ..])
-                yield return $"{Rehearsal.FormatList(idle)}: never started, because {first} is disabled. "
-                    + $"{group.Id} counts as up while the members before {first} run.";
+            var idleMemberIds = group.Members.Skip(group.StartedMembers).Select(each => each.Id).ToList();
+            if (idleMemberIds is [var firstDisabledId, ..])
+                yield return $"{Rehearsal.FormatList(idleMemberIds)}: never started, because {firstDisabledId} "
+                    + $"is disabled. "
+                    + $"{group.Id} counts as up while the members before {firstDisabledId} run.";
         }
     }
 
@@ -89,21 +91,21 @@ internal sealed class Assumptions(ClusterConfiguration configuration, RehearsedC
         // The node attributes that location rules read, and the resources whose agents set them.
         var rules = new RuleAttributes(cluster.Original);
         foreach (var resource in configuration.Resources)
-        foreach (var each in rules.SetBy(resource))
+        foreach (var each in rules.GetAttributesSetBy(resource))
             yield return $"{resource.Id} sets {each.Name} to {each.Started} where it runs"
                 + (each.Promoted is null ? "" : $", and to {each.Promoted} where it is promoted")
                 + (each.Unreachable is null ? "." : $", and to {each.Unreachable} on a node without its route.");
         foreach (var clone in configuration.Resources.Where(each => each.IsPromotable))
         {
             // A rule makes these resources prefer the node of the clone's primary, but does not ban other nodes.
-            var attracted = Rehearsal.FormatList(rules.AttractedTo(clone));
+            var attracted = Rehearsal.FormatList(rules.FindResourcesAttractedTo(clone));
             if (attracted != "")
                 yield return $"{attracted}: up even while {clone.Id} has no primary. Clients need both.";
         }
 
         foreach (var (name, value) in cluster.AssumedAttributes)
             yield return $"Nothing known sets {name}, which a rule needs. It is taken as {value} on all nodes.";
-        foreach (var name in rules.Unknown)
+        foreach (var name in rules.UndefinedAttributes)
             yield return $"Nothing known sets {name}, which a constraint reads. It is taken as undefined.";
         if (rules.ReadsDates) yield return "Rules with dates see the simulator's calendar, not today's date.";
     }
@@ -123,19 +125,20 @@ internal sealed class Assumptions(ClusterConfiguration configuration, RehearsedC
         var boards = JoinDeviceIds(DeviceKinds.IsManagementBoard);
         if (boards != "")
             yield return $"{boards}: a management board loses power with its node, and then confirms nothing.";
-        var clouds = JoinDeviceIds(each => each.IsCloud() || each.IsHostManager());
-        if (clouds != "")
-            yield return $"{clouds}: the API always answers, also for a machine that is lost.";
+        var apiDeviceIds = JoinDeviceIds(each => each.IsCloud() || each.IsHostManager());
+        if (apiDeviceIds != "")
+            yield return $"{apiDeviceIds}: the API always answers, also for a machine that is lost.";
         // Once a node is cut off from its storage, its resources count as stopped, with the exceptions below.
-        var paths = JoinDeviceIds(each => each.Cuts == FencingScope.Storage);
-        if (paths != "")
-            yield return $"{paths}: all but addresses and replicated databases count as ended with the storage.";
-        var ports = JoinDeviceIds(each => each is { Cuts: FencingScope.Network, Resources: [] });
-        if (ports != "")
-            yield return $"{ports}: the storage of a node is taken to be behind the port that is shut.";
-        var dumps = JoinDeviceIds(each => each.IsKdump);
-        if (dumps != "")
-            yield return $"{dumps}: confirms only a kernel panic, after a guessed 10 to 20 s. "
+        var storageFenceIds = JoinDeviceIds(each => each.Cuts == FencingScope.Storage);
+        if (storageFenceIds != "")
+            yield return $"{storageFenceIds}: all but addresses and replicated databases count as ended with "
+                + $"the storage.";
+        var networkFenceIds = JoinDeviceIds(each => each is { Cuts: FencingScope.Network, Resources: [] });
+        if (networkFenceIds != "")
+            yield return $"{networkFenceIds}: the storage of a node is taken to be behind the port that is shut.";
+        var kdumpIds = JoinDeviceIds(each => each.IsKdump);
+        if (kdumpIds != "")
+            yield return $"{kdumpIds}: confirms only a kernel panic, after a guessed 10 to 20 s. "
                 + "Any other loss of a node costs its whole timeout.";
         foreach (var device in configuration.Fencing)
         {

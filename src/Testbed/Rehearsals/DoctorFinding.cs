@@ -9,11 +9,11 @@ namespace Ocf.TestbedCli;
 /// <summary>
 /// A finding of <c>ocf doctor</c> in the Pacemaker files that a rehearsal was given, with the commands that fix it.
 /// </summary>
-/// <param name="Whose">
+/// <param name="Attribution">
 /// Whether the finding affects Pacemaker, Ocf or both; null if the input is a <c>cluster.yaml</c>.
 /// </param>
 /// <param name="Commands">See <see cref="Advice.Commands"/>.</param>
-internal sealed record DoctorFinding(Finding Finding, Attribution? Whose, IReadOnlyList<string> Commands)
+internal sealed record DoctorFinding(Finding Finding, Attribution? Attribution, IReadOnlyList<string> Commands)
 {
     /// <summary>
     /// Runs the doctor's checks on the unchanged CIB (Pacemaker's XML configuration). Every finding therefore applies
@@ -31,7 +31,7 @@ internal sealed record DoctorFinding(Finding Finding, Attribution? Whose, IReadO
                where cib.IsReliable(finding)
                let element = elements[(finding.File, finding.Line, finding.Column)].FirstOrDefault()
                select new DoctorFinding(
-                   cib.Locate(finding), DetermineAttribution(finding.Kind, element, origin),
+                   cib.MapFindingToOriginalFile(finding), DetermineAttribution(finding.Kind, element, origin),
                    element is null ? [] : GetFixCommands(finding.Kind, element, origin));
     }
 

@@ -27,7 +27,7 @@ internal sealed record FailureLine(string Subject, string Fault, string Outcome)
         var neverRanInSomeRun = row.WorstOutage is null || row.NeverRanSeeds is not [];
         if (neverRanInSomeRun) yield return new(service, AnyFault, NeverRan);
 
-        var violatesInvariant = row.WorstOutage?.Broken is not null;
+        var violatesInvariant = row.WorstOutage?.BlamedViolation is not null;
         if (violatesInvariant) yield return new(service, fault, Unsafe);
 
         // The unrecovered runs include those in which the service never ran, which are reported above.

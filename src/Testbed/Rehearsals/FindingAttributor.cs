@@ -29,9 +29,9 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
     private const string PromotionReason = "in Pacemaker it depends on which instance is promoted";
     private const string SameResponseReason = "Pacemaker handles a failed resource by the same settings";
 
-    private readonly PacemakerPlacement _placement = new(origin, cluster);
-    private readonly ClusterFiles _files = origin.Files;
-    private readonly ClusterConfiguration _configuration = cluster.Original;
+    private readonly PacemakerPlacement _pacemakerPlacement = new(origin, cluster);
+    private readonly ClusterFiles _pacemakerFiles = origin.Files;
+    private readonly ClusterConfiguration _imported = cluster.Original;
 
     /// <summary>
     /// Attributes the worst outage of a row (one fault on one service), by the rule that fits its cause.
@@ -40,7 +40,7 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
     public Attribution Attribute(RehearsalRow row, Remedy? remedy) => row.WorstOutage switch
     {
         _ when origin.HasOmittedCommands => Undecided(PacemakerOrigin.OmittedCommandReason),
-        { Broken: { } violation } => AttributeViolation(violation.Promise),
+        { BlamedViolation: { } violation } => AttributeViolation(violation.Promise),
         // The service came back (cause None) after a resource was killed, so the finding is that this took long.
         { Cause: OutageCause.None } when row.Fault.IsDeath => AttributeSlowMonitor(row),
         { Cause: OutageCause.Recurs or OutageCause.NeverRan } => Undecided(TimingReason),
@@ -52,7 +52,7 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
         // The service came back after another fault, so the finding is that the fencing took long.
         { Cause: OutageCause.None } => AttributeSlowFencing(remedy),
         { Cause: OutageCause.Unfenced } => AttributeUnfenced(row),
-        { Cause: OutageCause.NoQuorum } when !_configuration.Quorum.TwoNode => AttributeQuorumLoss(row, remedy),
+        { Cause: OutageCause.NoQuorum } when !_imported.Quorum.TwoNode => AttributeQuorumLoss(row, remedy),
         { Cause: OutageCause.NoQuorum or OutageCause.NoNode or OutageCause.LostRace } => AttributeFenceRace(row),
         var outage => AttributePlacement(outage),
     };
@@ -86,7 +86,7 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
 
     /// <summary>Attributes a violation. S1 and S2 are the invariants that forbid a second copy of a resource.</summary>
     private Attribution AttributeViolation(Promise broken) =>
-        broken.Id is "S1" or "S2" && !_configuration.Properties.FencingEnabled
+        broken.Id is "S1" or "S2" && !_imported.Properties.FencingEnabled
             ? Both("without fencing Pacemaker takes a silent node for stopped")
             : Undecided(TimingReason);
 
@@ -95,7 +95,7 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
         // If a shorter token alone is the remedy, the delay comes from Ocf's watchdog wait, which grows with the token.
         if (remedy?.Fixes is [Fix.ShortenToken] && origin.WatchdogWait is { } wait)
             return OnlyOcf($"Pacemaker waits {HumanFormat.ExactDuration(wait)}, and Ocf needs "
-                + $"{HumanFormat.ExactDuration(_configuration.Fencing[0].Timeout)} with Corosync's token");
+                + $"{HumanFormat.ExactDuration(_imported.Fencing[0].Timeout)} with Corosync's token");
         return UndecidedIfFencingDiffers() ?? UndecidedIfOrderDiffers()
             ?? Both("Pacemaker tries one device after another");
     }
@@ -115,10 +115,10 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
 
     private Attribution AttributeUnfenced(RehearsalRow row)
     {
-        if (Requires(row.Service, "quorum", "nothing"))
+        if (HasRequiresValue(row.Service, "quorum", "nothing"))
             return OnlyOcf("Pacemaker obeys 'requires' and recovers it without fencing");
-        var hasUnimportedWatchdogInPair = origin.WatchdogWait is not null && _configuration.Quorum.TwoNode
-            && !_configuration.Fencing.Any(each => each.IsWatchdog);
+        var hasUnimportedWatchdogInPair = origin.WatchdogWait is not null && _imported.Quorum.TwoNode
+            && !_imported.Fencing.Any(each => each.IsWatchdog);
         if (hasUnimportedWatchdogInPair)
             return Undecided("Pacemaker may rely on SBD's watchdog, which is unsafe with two_node: both keep quorum");
         return UndecidedIfFencingDiffers()
@@ -132,7 +132,8 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
     private Attribution AttributeQuorumLoss(RehearsalRow row, Remedy? remedy)
     {
         const string IgnoreReason = "with no-quorum-policy=ignore Pacemaker fences and recovers without quorum";
-        if (Requires(row.Service, "nothing")) return OnlyOcf("Pacemaker obeys 'requires' and runs it without quorum");
+        if (HasRequiresValue(row.Service, "nothing"))
+            return OnlyOcf("Pacemaker obeys 'requires' and runs it without quorum");
         if (origin.Option("no-quorum-policy") != "ignore")
             return UndecidedIfQuorumDiffers() ?? Both("Corosync counts the same votes");
         // Pacemaker's devices are assumed to confirm the fencing in two cases: only the network has failed, or Ocf's
@@ -152,13 +153,13 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
     /// </summary>
     private Attribution AttributeFenceRace(RehearsalRow row)
     {
-        if (_configuration.AllNodes.Count == 1) return Both("it has one node");
+        if (_imported.AllNodes.Count == 1) return Both("it has one node");
         if (UndecidedIfQuorumDiffers() is { } changed) return changed;
-        if (!_configuration.Quorum.TwoNode) return Undecided(TimingReason);
+        if (!_imported.Quorum.TwoNode) return Undecided(TimingReason);
         if (row.WorstOutage?.Cause == OutageCause.LostRace)
             return Both("with two_node the unplugged node keeps quorum, and can win the fence race through the disk");
-        var hasDelay = _configuration.Properties.PriorityFencingDelay > TimeSpan.Zero
-            || _configuration.Fencing.Any(each => each.LongestDelay + each.AgentDelay > TimeSpan.Zero);
+        var hasDelay = _imported.Properties.PriorityFencingDelay > TimeSpan.Zero
+            || _imported.Fencing.Any(each => each.LongestDelay + each.AgentDelay > TimeSpan.Zero);
         if (hasDelay || row.Fault.Name is not ("split" or "network")) return Undecided(TimingReason);
         return UndecidedIfFencingDiffers() ?? Both("both nodes keep quorum, and no delay decides the fence race");
     }
@@ -169,14 +170,15 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
         var member = row.Fault.TargetsIn(row.Service).First();
         // If the CIB lacks the resource, an empty element stands in for it.
         var primitive = origin.PrimitiveOf(member.Id) ?? new XElement("primitive");
-        var stopOperations = _files.GetOperations(primitive).Where(each => GetAttribute(each, "name") == "stop");
+        var stopOperations =
+            _pacemakerFiles.GetOperations(primitive).Where(each => GetAttribute(each, "name") == "stop");
         // The fault "stop" makes the member's stop fail, "death" kills it, and "route" cuts its node off from clients.
         return (row.Fault.Name, member) switch
         {
             ("stop", _) when stopOperations.Any(each => GetAttribute(each, "on-fail") == "ignore") =>
                 OnlyOcf($"Pacemaker ignores the failed stop of {IdOf(primitive)}, at the risk of a second copy"),
             ("stop", { OnFail.Stop: OnFail.Block }) => BothUnlessChanged("Pacemaker obeys on-fail=block too"),
-            ("stop", _) when !_configuration.Properties.FencingEnabled =>
+            ("stop", _) when !_imported.Properties.FencingEnabled =>
                 BothUnlessChanged("without fencing Pacemaker blocks after a failed stop too"),
             ("death", { IsWatched: false }) =>
                 origin.FindRemark(ImportImpact.Operation, primitive.Equals) is { IsAssumption: true }
@@ -196,17 +198,17 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
     /// <summary>Attributes a service that never ran in Ocf, by planning its start with Pacemaker's rules.</summary>
     private Attribution AttributeNeverStarted(RehearsedService service)
     {
-        if (_placement.Starts(service, _configuration.AllNodes))
+        if (_pacemakerPlacement.StartsOn(service, _imported.AllNodes))
             return OnlyOcf("by Pacemaker's rules your configuration starts it"
-                + (origin.FindPlacementRemark(service.Dependencies) is { } change ? $", but {change.What}" : ""));
+                + (origin.FindPlacementRemark(service.Dependencies) is { } remark ? $", but {remark.What}" : ""));
         if (new Bans(cluster.Cluster).AllowedNodes(service).IsEmpty)
             return UndecidedIfChanged(origin.FindPlacementRemark(service.Dependencies))
                 ?? Both("Pacemaker obeys the same constraints");
         // MayStart also tries each node as the only one that can be promoted, whereas Starts scores all nodes alike.
-        if (_placement.MayStart(service, _configuration.AllNodes)) return Undecided(PromotionReason);
+        if (_pacemakerPlacement.MayStart(service, _imported.AllNodes)) return Undecided(PromotionReason);
         // FixedFacts.Decide is true of a rule that reads only a node's name or kind. Any other rule is dynamic.
-        var hasDynamicRules = _configuration.Locations.Any(each => !each.Rules.All(FixedFacts.Decide)
-            && each.Resources.Any(id => service.Dependencies.Any(need => need.Has(id))));
+        var hasDynamicRules = _imported.Locations.Any(each => !each.Rules.All(FixedFacts.Decide)
+            && each.Resources.Any(id => service.Dependencies.Any(need => need.ContainsResource(id))));
         if (hasDynamicRules) return Undecided("its rules read values that may be different on your nodes");
         return UndecidedIfChanged(origin.FindPlacementRemark(service.Dependencies))
             ?? Both("by Pacemaker's rules it does not start either");
@@ -219,29 +221,29 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
     {
         var service = outage.Service;
         var isConfined = outage.Cause == OutageCause.Confined;
-        var change = origin.FindPlacementRemark(service.Dependencies);
-        var mayStart = _placement.MayStart(service, outage.Remaining);
+        var remark = origin.FindPlacementRemark(service.Dependencies);
+        var mayStart = _pacemakerPlacement.MayStart(service, outage.RemainingNodes);
         if (!mayStart)
         {
             // Pacemaker would leave the service down too. That counts only if the loss of nodes is the reason: either
             // the service does start when all nodes are up, or the constraints exclude the remaining nodes ("confined")
             // and the import has not changed those constraints.
-            var isConfinedInCibToo = isConfined && change is null;
-            if (_placement.Starts(service, _configuration.AllNodes) || isConfinedInCibToo)
+            var isConfinedInCibToo = isConfined && remark is null;
+            if (_pacemakerPlacement.StartsOn(service, _imported.AllNodes) || isConfinedInCibToo)
                 return Both("by Pacemaker's rules none of the remaining nodes may run it either");
         }
 
-        return UndecidedIfChanged(change) ?? Undecided("no setting that both have explains it");
+        return UndecidedIfChanged(remark) ?? Undecided("no setting that both have explains it");
     }
 
     /// <summary>
     /// Returns whether the meta attribute <c>requires</c> has one of the given values, for every resource of the
     /// service and of its dependencies.
     /// </summary>
-    private bool Requires(RehearsedService service, params string[] values) =>
+    private bool HasRequiresValue(RehearsedService service, params string[] values) =>
         service.Dependencies.SelectMany(each => each.Members).All(member =>
             origin.PrimitiveOf(member.Id) is { } primitive
-                && values.Contains(_files.FindMetaValue(primitive, "requires")));
+                && values.Contains(_pacemakerFiles.FindMetaValue(primitive, "requires")));
 
     /// <summary>
     /// Returns "undecided" if the import changed the fencing, else null. Changes to a poison pill or a watchdog are
@@ -249,8 +251,8 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
     /// </summary>
     private Attribution? UndecidedIfFencingDiffers()
     {
-        var enabledDevices = _files.FenceDevices
-            .Where(each => _files.FindMetaValue(each, "target-role") is not ("Stopped" or "stopped")).ToList();
+        var enabledDevices = _pacemakerFiles.FenceDevices
+            .Where(each => _pacemakerFiles.FindMetaValue(each, "target-role") is not ("Stopped" or "stopped")).ToList();
         if (enabledDevices.Find(each => FindImported(each) is null) is { } missing)
             return Undecided($"Pacemaker also has the fence device {IdOf(missing)}, which the import has left out");
         var remark = origin.FindRemark(ImportImpact.Fencing, each =>
@@ -259,18 +261,18 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
         return UndecidedIfChanged(remark);
 
         FencingDevice? FindImported(XElement device) =>
-            _configuration.Fencing.FirstOrDefault(each => each.Id == NameSanitizer.Sanitize(IdOf(device)));
+            _imported.Fencing.FirstOrDefault(each => each.Id == NameSanitizer.Sanitize(IdOf(device)));
     }
 
     /// <summary>Returns "undecided" if Pacemaker may try the devices in another order, else null.</summary>
     private Attribution? UndecidedIfOrderDiffers()
     {
         // Pacemaker 2.1.5 may time out before it uses the watchdog, even if that has a fencing level of its own.
-        if (_configuration.Fencing.Any(each => each.Agent == FencingDevice.WatchdogAgent))
+        if (_imported.Fencing.Any(each => each.Agent == FencingDevice.WatchdogAgent))
             return Undecided("Ocf turns to the watchdog when a device fails, and Pacemaker may never do so");
         // A level that is not in the topology is implicit: a node without configured levels gets one for each device.
-        var hasSeveralImplicitLevels = _configuration.AllNodes.Select(_configuration.LevelsOf)
-            .Any(levels => levels.Except(_configuration.Topology).Count() > 1);
+        var hasSeveralImplicitLevels = _imported.AllNodes.Select(_imported.LevelsOf)
+            .Any(levels => levels.Except(_imported.Topology).Count() > 1);
         if (hasSeveralImplicitLevels)
             return Undecided("without fencing levels Pacemaker may try the devices in another order");
         return null;
@@ -278,10 +280,10 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
 
     private Attribution? UndecidedIfQuorumDiffers()
     {
-        if (_files.Corosync is null) return Undecided("the votes are assumed, so name corosync.conf too");
-        if (_configuration.Quorum.Device is not null)
+        if (_pacemakerFiles.Corosync is null) return Undecided("the votes are assumed, so name corosync.conf too");
+        if (_imported.Quorum.Device is not null)
             return Undecided("an arbiter of Ocf stands in for corosync-qnetd here");
-        if (_configuration.Quorum.LastManStanding is not null)
+        if (_imported.Quorum.LastManStanding is not null)
             return Undecided("Ocf's last-man-standing differs from Corosync's");
         return UndecidedIfChanged(origin.Imported.Remarks.FirstOrDefault(each => each.Impact == ImportImpact.Quorum));
     }

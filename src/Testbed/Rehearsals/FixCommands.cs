@@ -30,11 +30,11 @@ internal sealed class FixCommands(PacemakerOrigin origin)
     public IReadOnlyList<string> Translate(IEnumerable<Fix> fixes)
     {
         // False sorts before true, so AddPowerSwitch comes first.
-        foreach (var fix in fixes.OrderBy(each => each is not Fix.AddPowerSwitch)) Write(fix);
+        foreach (var fix in fixes.OrderBy(each => each is not Fix.AddPowerSwitch)) WriteCommandsFor(fix);
         return _script.Lines;
     }
 
-    private void Write(Fix fix)
+    private void WriteCommandsFor(Fix fix)
     {
         switch (fix)
         {
@@ -91,10 +91,10 @@ internal sealed class FixCommands(PacemakerOrigin origin)
                 _script.SetMeta(primitive, "failure-timeout", Seconds(Remedies.DefaultFailureTimeout));
                 break;
             case Fix.Unban unban:
-                Unban(unban);
+                RemoveBans(unban);
                 break;
             case Fix.Admit admit:
-                Admit(admit);
+                AllowOnNodes(admit);
                 break;
         }
     }
@@ -115,7 +115,7 @@ internal sealed class FixCommands(PacemakerOrigin origin)
         else _script.Add($"# fill in each INSTANCE, and add the region and credentials that {PowerAgent} needs");
         // A partial input lists no nodes, so the import has had to assume them.
         if (origin.IsPartial) _script.Add($"# the nodes are assumed: write yours, and a delay only if they are two");
-        var canNodesFenceEachOther = Remedies.CanRace(origin.Cluster);
+        var canNodesFenceEachOther = Remedies.HasUndecidedFenceRace(origin.Cluster);
         if (canNodesFenceEachOther)
         {
             _script.Add($"# the delay keeps the two nodes from fencing each other; it needs Pacemaker 2.1.2 or later");
@@ -257,24 +257,26 @@ internal sealed class FixCommands(PacemakerOrigin origin)
     /// Removes the bans of a service. A constraint that has other resources or further rules is edited instead of
     /// deleted. A ban that is left over from a manual move is removed with the tool's <c>clear</c> command.
     /// </summary>
-    private void Unban(Fix.Unban unban)
+    private void RemoveBans(Fix.Unban unban)
     {
-        var parts = origin.PartsOf(unban.Service).Select(IdOf).ToList();
+        var resourceIds = origin.PartsOf(unban.Service).Select(IdOf).ToList();
         foreach (var (ban, _) in origin.BansOf(unban.Service).Where(each => each.Nodes.Overlaps(unban.Nodes)))
         {
             var hasOtherEffects = ban.Rules.Count > 1
-                || origin.Input.Locations.Any(each => each.Id == ban.Id && !each.Resources.All(parts.Contains));
+                || origin.Input.Locations.Any(each => each.Id == ban.Id && !each.Resources.All(resourceIds.Contains));
             if (hasOtherEffects)
                 _script.Add(
-                    $"pcs cluster edit scope=constraints  # and take the ban of {parts[0]} out of {ban.Id}",
-                    $"crm configure edit {ban.Id}  # and take the ban of {parts[0]} out");
+                    $"pcs cluster edit scope=constraints  # and take the ban of {resourceIds[0]} out of {ban.Id}",
+                    $"crm configure edit {ban.Id}  # and take the ban of {resourceIds[0]} out");
             else if (PacemakerOrigin.IsLeftover(ban)) _script.ClearBans(ban.Resources[0]);
             else _script.Add($"pcs constraint remove {ban.Id}", $"crm configure delete {ban.Id}");
         }
     }
 
-    /// <summary>Allows a service on more nodes of an opt-in cluster, where it runs only with a positive score.</summary>
-    private void Admit(Fix.Admit admit)
+    /// <summary>
+    /// Allows a service on more nodes of an opt-in cluster, where it runs only with a positive score.
+    /// </summary>
+    private void AllowOnNodes(Fix.Admit admit)
     {
         // The first part is the service's outermost resource, such as its group or clone.
         foreach (var id in origin.PartsOf(admit.Service).Take(1).Select(IdOf))

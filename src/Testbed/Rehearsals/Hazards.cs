@@ -31,7 +31,8 @@ internal static class Hazards
         // A rehearsal refuses exemptions for these invariants. This is the one that would otherwise have applied.
         var exemption = broken.Violation?.RefusedExemption;
         var settings = UnsafeSetting.FindAll(cluster).Where(each => each.BrokenInvariants.Contains(broken.Promise.Id))
-            .Where(each => each.Resource is null || service?.Uses(each.Resource) != false).ToList();
+            .Where(each => each.Resource is null || service?.ContainsResourceOrAddress(each.Resource) != false)
+            .ToList();
         // Prefer the settings that belong to the exemption which the rehearsal has refused.
         var settingsOfExemption = settings.FindAll(each => exemption is not null && each.Exemption == exemption);
         var problems = (settingsOfExemption.Count > 0 ? settingsOfExemption : settings).DistinctBy(each => each.Kind)

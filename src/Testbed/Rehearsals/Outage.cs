@@ -36,10 +36,10 @@ internal enum OutageCause
 /// <summary>The effect of one run of a rehearsal on one service: when the service was down, and why.</summary>
 /// <param name="Cell">The simulated case to which the run belongs: one fault on one node.</param>
 /// <param name="NodesBeforeFault">The nodes on which the service ran just before the fault.</param>
-/// <param name="Spans">The intervals in which the service was down, in ticks.</param>
+/// <param name="DownSpans">The intervals in which the service was down, in ticks.</param>
 internal sealed record Outage(
     RehearsalCell Cell, RehearsedService Service, ulong Seed, NodeSet NodesBeforeFault, TimeSpan FaultAt,
-    (long From, long Until)[] Spans)
+    (long From, long Until)[] DownSpans)
 {
     /// <summary>Why the service has not recovered; <see cref="OutageCause.None"/> if it has.</summary>
     public OutageCause Cause { get; init; }
@@ -48,13 +48,13 @@ internal sealed record Outage(
     public string? Obstacle { get; init; }
 
     /// <summary>The first safety invariant that the run violated, whichever service is to blame; or null.</summary>
-    public PromiseResult? BrokenInRun { get; init; }
+    public PromiseResult? FirstViolationInRun { get; init; }
 
     /// <summary>The first violated invariant that this service is blamed for; or null.</summary>
-    public PromiseResult? Broken { get; init; }
+    public PromiseResult? BlamedViolation { get; init; }
 
     /// <summary>The nodes that could still run something at the end.</summary>
-    public NodeSet Remaining { get; init; }
+    public NodeSet RemainingNodes { get; init; }
 
     public bool WasFenced { get; init; }
 
@@ -67,13 +67,13 @@ internal sealed record Outage(
     /// <summary>Whether the service has failed to recover by the end of the run.</summary>
     public bool IsLost => Cause != OutageCause.None;
 
-    public TimeSpan Downtime => new(Spans.Sum(span => span.Until - span.From));
+    public TimeSpan Downtime => new(DownSpans.Sum(span => span.Until - span.From));
 
     /// <summary>
     /// A sort key by which the worst outage comes last. A violated invariant is worst, then a service that does not
     /// recover, then the longest downtime.
     /// </summary>
-    public (bool, TimeSpan) Severity => (Broken is not null, IsLost ? TimeSpan.MaxValue : Downtime);
+    public (bool, TimeSpan) Severity => (BlamedViolation is not null, IsLost ? TimeSpan.MaxValue : Downtime);
 
     /// <summary>
     /// If no service is blamed for a violated invariant, blames each violation on all services of its run. Some
@@ -81,7 +81,7 @@ internal sealed record Outage(
     /// </summary>
     /// <param name="outages">All outages of one fault.</param>
     public static IEnumerable<Outage> AttributeViolations(IReadOnlyList<Outage> outages) =>
-        outages.Any(each => each.Broken is not null)
+        outages.Any(each => each.BlamedViolation is not null)
             ? outages
-            : outages.Select(each => each with { Broken = each.BrokenInRun });
+            : outages.Select(each => each with { BlamedViolation = each.FirstViolationInRun });
 }

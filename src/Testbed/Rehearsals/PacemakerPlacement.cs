@@ -14,28 +14,29 @@ internal sealed class PacemakerPlacement(PacemakerOrigin origin, RehearsedCluste
     private readonly Dictionary<(NodeSet Nodes, NodeSet Scored), Schedule> _plans = [];
 
     /// <summary>Whether the service starts on these nodes, if nothing runs yet and the others are in standby.</summary>
-    public bool Starts(RehearsedService service, NodeSet nodes) => Starts(service, nodes, scoredNodes: nodes);
+    public bool StartsOn(RehearsedService service, NodeSet activeNodes) =>
+        StartsOn(service, activeNodes, scoredNodes: activeNodes);
 
     /// <summary>
     /// Whether the service starts for at least one choice of the promoted instances. In a real cluster the agents set
     /// the promotion scores, so a plan in which all nodes have the same score is no evidence that the service stays
     /// down. Each node is therefore also tried as the only one with a score.
     /// </summary>
-    public bool MayStart(RehearsedService service, NodeSet nodes)
+    public bool MayStart(RehearsedService service, NodeSet activeNodes)
     {
-        if (Starts(service, nodes)) return true;
+        if (StartsOn(service, activeNodes)) return true;
         if (!origin.Files.Primitives.Any(origin.IsPromotable)) return false;
-        var workingChoices = nodes.Where(node => Starts(service, nodes, scoredNodes: NodeSet.Of(node)));
+        var workingChoices = activeNodes.Where(node => StartsOn(service, activeNodes, scoredNodes: NodeSet.Of(node)));
         return !workingChoices.IsEmpty;
     }
 
     /// <param name="scoredNodes">The nodes on which the instances have a promotion score.</param>
-    private bool Starts(RehearsedService service, NodeSet nodes, NodeSet scoredNodes)
+    private bool StartsOn(RehearsedService service, NodeSet activeNodes, NodeSet scoredNodes)
     {
-        if (!_plans.TryGetValue((nodes, scoredNodes), out var plan))
+        if (!_plans.TryGetValue((activeNodes, scoredNodes), out var plan))
         {
-            plan = Scheduler.Plan(InputFor(nodes, scoredNodes));
-            _plans[(nodes, scoredNodes)] = plan;
+            plan = Scheduler.Plan(BuildSchedulerInput(activeNodes, scoredNodes));
+            _plans[(activeNodes, scoredNodes)] = plan;
         }
 
         // The service counts as started if its last member is placed, and is promoted where that is needed. Find that
@@ -49,20 +50,20 @@ internal sealed class PacemakerPlacement(PacemakerOrigin origin, RehearsedCluste
 
     /// <summary>
     /// Builds the scheduler's input for an idle, quorate cluster that holds all tickets. Every node is online, and all
-    /// but <paramref name="nodes"/> are in standby.
+    /// but <paramref name="activeNodes"/> are in standby.
     /// </summary>
-    private SchedulerInput InputFor(NodeSet nodes, NodeSet scoredNodes)
+    private SchedulerInput BuildSchedulerInput(NodeSet activeNodes, NodeSet scoredNodes)
     {
         var input = origin.Input;
-        var rules = new RuleAttributes(cluster.Original);
-        var activeNodeNames = nodes.Select(origin.NameOf);
+        var ruleAttributes = new RuleAttributes(cluster.Original);
+        var activeNodeNames = activeNodes.Select(origin.NameOf);
         // The node attributes once all agents run: those that the rehearsal assumes, those that the agents set (with
         // the value for the promoted role, if there is one), and an arbitrary positive promotion score, which Pacemaker
         // reads from "master-ID", for each promotable primitive.
         KeyValuePair<string, string>[] attributes =
         [
             .. cluster.AssumedAttributes,
-            .. cluster.Original.Resources.SelectMany(rules.SetBy)
+            .. cluster.Original.Resources.SelectMany(ruleAttributes.GetAttributesSetBy)
                 .Select(each => KeyValuePair.Create(each.Name, each.Promoted ?? each.Started)),
             .. origin.Files.Primitives.Where(origin.IsPromotable)
                 .Select(each => KeyValuePair.Create($"master-{ClusterFiles.IdOf(each)}", "10")),
@@ -95,10 +96,10 @@ internal sealed class PacemakerPlacement(PacemakerOrigin origin, RehearsedCluste
         // An attribute set with the highest priority, so that it overrides the node's own attributes.
         AttributeBlock CreateAttributeOverrides(NodeDefinition node) => new(
             Id: "", Resources.Score.Infinity, Rule: null,
-            [new("standby", activeNodeNames.Contains(node.Name) ? "off" : "on"), .. AttributesOf(node)]);
+            [new("standby", activeNodeNames.Contains(node.Name) ? "off" : "on"), .. GetAttributes(node)]);
 
         // All nodes get the same attributes, but only the scored nodes get the promotion scores.
-        IEnumerable<KeyValuePair<string, string>> AttributesOf(NodeDefinition node) => attributes
+        IEnumerable<KeyValuePair<string, string>> GetAttributes(NodeDefinition node) => attributes
             .DistinctBy(each => each.Key)
             .Where(each => !each.Key.StartsWith("master-", StringComparison.Ordinal)
                 || scoredNodes.Select(origin.NameOf).Contains(node.Name));

@@ -28,7 +28,7 @@ internal sealed record Rehearsal(
     public IReadOnlyList<DoctorFinding> DoctorFindings { get; private init; } = [];
 
     /// <summary>The assumptions that the simulation makes about the cluster, as texts for the report.</summary>
-    public IReadOnlyList<string> Assumed => new Assumptions(Source.Cluster, Cluster).ListAll();
+    public IReadOnlyList<string> AssumptionTexts => new Assumptions(Source.Cluster, Cluster).ListAll();
 
     /// <summary>The durations that the simulation uses, and where each comes from.</summary>
     public IEnumerable<TimeSource> Times => Cluster.Models.SourcesOf(
@@ -38,15 +38,16 @@ internal sealed record Rehearsal(
         ]).Append(new TimeSource("a boot", TimeBasis.Guessed, "5 to 15 s; a physical server takes minutes"));
 
     /// <param name="minutes">How long random faults are tried; null for once with each seed.</param>
-    public static Rehearsal Perform(RehearsedInput input, KnownTimes known, RehearsalRunner runner, double? minutes)
+    public static Rehearsal Perform(
+        RehearsedInput input, KnownTimes knownTimes, RehearsalRunner runner, double? minutes)
     {
         // Pacemaker gives neither node of a pair a head start in a fence race, so an imported cluster gets none.
         var isImported = input.Origin is not null;
         var cluster =
-            RehearsedCluster.Prepare(input.Source.Cluster, known with { DisablesPairLead = isImported });
+            RehearsedCluster.Prepare(input.Source.Cluster, knownTimes with { DisablesPairHeadStart = isImported });
 
         // Measure each service's downtime under each single fault.
-        var faults = RehearsedFault.For(cluster.Original).ToList();
+        var faults = RehearsedFault.ListForCluster(cluster.Original).ToList();
         var measured = faults.SelectMany((fault, i) =>
                 runner.Run(cluster, fault, runner.Seeds, $"fault {i + 1} of {faults.Count}: {fault.Title}"))
             .ToLookup(row => row.Service);

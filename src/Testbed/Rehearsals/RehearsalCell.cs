@@ -33,7 +33,7 @@ internal sealed class RehearsalCell(
     /// results that make a failure. <c>Victims</c> are the resources that the fault kills. Zero for the other faults.
     /// </summary>
     private TimeSpan DetectionTime => LongestWaitAfterDeath(service =>
-        service.Victims.Max(each => service.MonitorIntervalOf(each) * each.Watch.Failures));
+        service.Victims.Max(each => service.GetMonitorInterval(each) * each.Watch.Failures));
 
     /// <summary>
     /// How long nothing must change for the run to end, while all services are up. <c>HoldTime</c> is how long the
@@ -63,7 +63,7 @@ internal sealed class RehearsalCell(
         // In a pair without wait-for-all, a fenced node has quorum after its boot and may fence its peer in turn. The
         // next round of that loop may come long after the service is back, so the service must stay up for longer.
         var mayLoopFencing = cluster.Cluster.Quorum is { TwoNode: true, Waits: false };
-        var hold = mayLoopFencing ? QuietTimeWhileDown : QuietTimeWhileUp;
+        var requiredUptime = mayLoopFencing ? QuietTimeWhileDown : QuietTimeWhileUp;
         var name = $"{service.Id}-{fault.Name}";
         var title = fault.Title[..Math.Min(fault.Title.Length, MaxTitleLength)];
         var from = TimeText.Write(cluster.SettleTime);
@@ -85,7 +85,7 @@ internal sealed class RehearsalCell(
             seeds: {seeds}
             limit: {TimeText.Write(RunLimit)}
 
-            {cluster.Models.Text.TrimEnd()}
+            {cluster.Models.ScenarioText.TrimEnd()}
 
             steps:
             {RehearsedFault.InitialSteps(cluster.Original)}{string.Concat(steps.Select(step => $"  - {{{step}}}\n"))}
@@ -100,7 +100,7 @@ internal sealed class RehearsalCell(
                   that: "{service.UpCondition}"
                   after: fault
                   within: {TimeText.Write(QuietTimeWhileDown + cluster.SettleTime)}
-                  hold: {TimeText.Write(hold)}
+                  hold: {TimeText.Write(requiredUptime)}
             {DowntimeLimit.Write(limit)}
             """;
     }
@@ -113,15 +113,15 @@ internal sealed class RehearsalCell(
     }
 
     public TimelineRun RecordTimeline(ulong seed) =>
-        TimelineRun.Record(BuildScenario(), seed, OptionsOf(new RunObserver(services)), withChanges: false);
+        TimelineRun.Record(BuildScenario(), seed, CreateRunOptions(new RunObserver(services)), withChanges: false);
 
     /// <summary>Runs the scenario with one seed.</summary>
     /// <returns>For each service: where it ran before the fault, and how long and why it was down.</returns>
     public Outage[] Run(Scenario scenario, ulong seed)
     {
         var observer = new RunObserver(services);
-        var offenders = new ViolationRecorder();
-        var options = offenders.AttachTo(OptionsOf(observer)) with { KeepsLastStatus = true };
+        var violationRecorder = new ViolationRecorder();
+        var options = violationRecorder.AttachTo(CreateRunOptions(observer)) with { KeepsLastStatus = true };
         var run = ScenarioRunner.Run(scenario, seed, options);
         if (run.Bug != "") throw new InvariantViolation($"{fault.Title}, seed {seed}: {run.Bug}");
 
@@ -130,7 +130,7 @@ internal sealed class RehearsalCell(
         var violations = run.Promises.Where(each => each.Verdict == Verdict.Failed).ToList();
         // The nodes that could take a service over. The faults "stop" (a failed stop) and "standby" put the node in
         // standby, so it does not count.
-        var remaining = fault.Name is "stop" or "standby" ? observer.Reachable - node : observer.Reachable;
+        var remainingNodes = fault.Name is "stop" or "standby" ? observer.Reachable - node : observer.Reachable;
 
         // Fencing is the run's log of fencing requests (Asked) and of power changes (Cut and Restored).
         var wasFenced = run.Fencing.Any(entry => entry.Kind == FencingKind.Asked);
@@ -143,37 +143,40 @@ internal sealed class RehearsalCell(
 
         // For each fenced node that has rejoined: the earliest time at which its boot can have ended. An outage that
         // spans such a time counts as having waited for the boot.
-        var bootEnds = run.Fencing
+        var earliestBootEnds = run.Fencing
             .Where(each => each.Kind == FencingKind.Restored && observer.Quorate.Contains(each.Target))
             .Select(each => each.Time + ShortestBoot.Ticks).ToList();
         return [.. services.Select(MeasureOutage)];
 
         Outage MeasureOutage(RehearsedService service)
         {
-            var spans = observer.OutagesSince(service, faultTime);
-            var lastOutageEnd = spans.Length == 0 ? 0 : spans[^1].Until;
+            var outageSpans = observer.OutagesSince(service, faultTime);
+            var lastOutageEnd = outageSpans.Length == 0 ? 0 : outageSpans[^1].Until;
             var isStillDown = lastOutageEnd == run.VirtualTime.Ticks;
             // The run never settled, and the service went down at least three times.
-            var keepsFailing = run.VirtualTime >= scenario.Limit && spans.Length > 2;
-            return new Outage(this, service, seed, observer.NodesBefore(service, faultTime), faultTime, spans)
+            var keepsFailing = run.VirtualTime >= scenario.Limit && outageSpans.Length > 2;
+            return new Outage(
+                this, service, seed, observer.GetServingNodesBefore(service, faultTime), faultTime, outageSpans)
             {
-                Cause = keepsFailing ? OutageCause.Recurs : CauseOf(service, isStillDown),
-                Remaining = remaining,
+                Cause = keepsFailing ? OutageCause.Recurs : FindOutageCause(service, isStillDown),
+                RemainingNodes = remainingNodes,
                 // The last standstill is the last record of what the nodes were waiting for.
-                Obstacle = isStillDown ? ObstacleOf(service, run.Standstills[^1]) : null,
+                Obstacle = isStillDown ? FindObstacle(service, run.Standstills[^1]) : null,
                 // The first invariant that the run violated, and the first whose violation concerns this service.
-                BrokenInRun = violations.FirstOrDefault(),
-                Broken = violations.Find(each => offenders.IsBlamed(service, each.Promise)),
+                FirstViolationInRun = violations.FirstOrDefault(),
+                BlamedViolation = violations.Find(each => violationRecorder.IsBlamed(service, each.Promise)),
                 WasFenced = wasFenced,
-                AwaitedBoot = bootEnds.Exists(boot => spans.Any(span => span.From < boot && boot < span.Until)),
+                AwaitedBoot =
+                    earliestBootEnds.Exists(boot => outageSpans.Any(span => span.From < boot && boot < span.Until)),
             };
         }
 
-        OutageCause CauseOf(RehearsedService service, bool isStillDown)
+        OutageCause FindOutageCause(RehearsedService service, bool isStillDown)
         {
             if (!isStillDown) return OutageCause.None;
             // The service is confined if nodes remain, but its constraints allow none of them.
-            var isConfined = !remaining.IsEmpty && !new Bans(cluster.Cluster).AllowedNodes(service).Overlaps(remaining);
+            var isConfined =
+                !remainingNodes.IsEmpty && !new Bans(cluster.Cluster).AllowedNodes(service).Overlaps(remainingNodes);
             return isConfined ? OutageCause.Confined : clusterWideCause;
         }
     }
@@ -182,7 +185,7 @@ internal sealed class RehearsalCell(
     private OutageCause FindClusterWideCause(RunObserver observer, bool hasFencingFailed)
     {
         // Only a node with an unplugged cable has quorum, so no reachable node can take over.
-        if (observer.Quorate.IsEmpty && observer.IsUnpluggedQuorate) return OutageCause.LostRace;
+        if (observer.Quorate.IsEmpty && observer.HasUnpluggedNodeQuorum) return OutageCause.LostRace;
         if (observer.Reachable.IsEmpty) return OutageCause.NoNode;
         if (observer.Quorate.IsEmpty && NeedsQuorum) return OutageCause.NoQuorum;
         if (!observer.UncleanNodes.IsEmpty && cluster.Cluster.Properties.FencingEnabled) return OutageCause.Unfenced;
@@ -193,10 +196,12 @@ internal sealed class RehearsalCell(
     /// Returns what blocks the service, or else what blocks its address, which may be missing even though the service
     /// runs.
     /// </summary>
-    private static string? ObstacleOf(RehearsedService service, Standstill end) => end.FindWaitReason(service.Id)
-        ?? service.Addresses.Select(address => end.FindWaitReason(address.Id)).FirstOrDefault(each => each is not null);
+    private static string? FindObstacle(RehearsedService service, Standstill finalStandstill) =>
+        finalStandstill.FindWaitReason(service.Id)
+            ?? service.Addresses.Select(address => finalStandstill.FindWaitReason(address.Id))
+                .FirstOrDefault(each => each is not null);
 
-    private RunOptions OptionsOf(RunObserver observer) =>
+    private RunOptions CreateRunOptions(RunObserver observer) =>
         observer.CreateRunOptions(cluster.SettleTime + FaultWindowLength, QuietTimeWhileUp, QuietTimeWhileDown);
 
     /// <summary>

@@ -8,7 +8,7 @@ namespace Ocf.TestbedCli;
 /// <summary>Summarizes the effect of all runs of one fault on one service, as a row of the report.</summary>
 /// <remarks>
 /// Each run gives one <see cref="Outage"/>. Its <c>IsLost</c> means that the service did not come back while the fault
-/// lasted, and its <c>Broken</c> is the violated invariant for which this service is blamed, if any.
+/// lasted, and its <c>BlamedViolation</c> is the violated invariant for which this service is blamed, if any.
 /// </remarks>
 /// <param name="limit">The longest downtime that the user accepts; null for any.</param>
 internal sealed class RehearsalRow(
@@ -53,7 +53,7 @@ internal sealed class RehearsalRow(
     /// <summary>The worst run; null if the service never ran.</summary>
     public Outage? WorstOutage { get; } = outages.MaxBy(each => each.Severity);
 
-    public bool RecoversSafely => WorstOutage is { IsLost: false, Broken: null };
+    public bool RecoversSafely => WorstOutage is { IsLost: false, BlamedViolation: null };
 
     /// <summary>Whether the service always came back safely, but later than the limit allows.</summary>
     public bool IsTooSlow => RecoversSafely && limit is { } maxDowntime && WorstDowntime > maxDowntime;
@@ -71,7 +71,8 @@ internal sealed class RehearsalRow(
     public string FailureText => WorstOutage switch
     {
         null => "it never ran",
-        { Broken: not null } => "unsafe" + FormatShareOfRuns(outages.Count(each => each.Broken is not null)),
+        { BlamedViolation: not null } =>
+            "unsafe" + FormatShareOfRuns(outages.Count(each => each.BlamedViolation is not null)),
         // The only runs that fail are those in which the service did not even start before the fault.
         _ when UnrecoveredRuns > 0 && UnrecoveredRuns == NeverRanSeeds.Length => NeverRanText,
         { IsLost: true } =>
@@ -80,7 +81,7 @@ internal sealed class RehearsalRow(
         _ => IsTooSlow ? $"{Rehearsal.FormatTime(WorstDowntime)} (over the limit)" : "",
     };
 
-    public string Result => HasFailed ? FailureText : Rehearsal.FormatTime(WorstDowntime);
+    public string ResultText => HasFailed ? FailureText : Rehearsal.FormatTime(WorstDowntime);
 
     /// <summary>How reliable the downtime is: the basis of the least reliable duration that is part of it.</summary>
     public TimeBasis Basis
@@ -103,11 +104,11 @@ internal sealed class RehearsalRow(
     }
 
     /// <summary>An explanation of the result of the worst run.</summary>
-    public string Why => WorstOutage switch
+    public string Explanation => WorstOutage switch
     {
         null when AllowedNodes.IsEmpty => "Its constraints allow it on no node.",
         null => "It does not run even without a fault; 'ocf simulate' shows its placement.",
-        { Broken: { } broken } => Explain(broken, cluster, service),
+        { BlamedViolation: { } broken } => Explain(broken, cluster, service),
         _ when IsTooSlow =>
             $"It comes back, but not within the limit of {HumanFormat.ExactDuration(limit ?? default)}.",
         { Cause: OutageCause.NeverRan } => "Whether it starts without a fault depends on which agent is ready first.",
@@ -126,7 +127,7 @@ internal sealed class RehearsalRow(
         { Cause: OutageCause.NotStarted } => WhyNotStarted(fault.TargetsIn(service).First()),
         // In the remaining cases the service came back, so the text explains why that took as long as it did.
         _ when fault.IsDeath => "Its recovery begins only when the next monitor finds the failure, which takes up to "
-            + $"{HumanFormat.ExactDuration(service.Victims.Max(service.MonitorIntervalOf))}.",
+            + $"{HumanFormat.ExactDuration(service.Victims.Max(service.GetMonitorInterval))}.",
         _ when cluster.Original.Fencing is [{ IsWatchdog: true }] =>
             "The other nodes wait for the lost node's watchdog.",
         _ => "Recovery is slow, because fencing waits for the timeout of a device that does not answer.",
@@ -165,8 +166,8 @@ internal sealed class RehearsalRow(
         ("death", { IsWatched: false }) => $"No monitor checks whether {member.Id} still runs.",
         ("death", { OnFail.Monitor: OnFail.Ignore or OnFail.Block or OnFail.Stop })
             or ("stop", { OnFail.Stop: OnFail.Block }) => "Its 'on-fail' forbids a recovery.",
-        ("death", _) when service.MonitorIntervalOf(member) > TimeSpan.FromHours(1) =>
-            $"The monitor of {member.Id} runs only every {HumanFormat.Duration(service.MonitorIntervalOf(member))}, "
+        ("death", _) when service.GetMonitorInterval(member) > TimeSpan.FromHours(1) =>
+            $"The monitor of {member.Id} runs only every {HumanFormat.Duration(service.GetMonitorInterval(member))}, "
             + $"so the failure "
             + "goes unnoticed.",
         ("stop", _) when WorstOutage is { WasFenced: false } =>

@@ -45,14 +45,14 @@ internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int reso
         Batch[] batches =
         [
             .. from fault in faults
-               from services in fault.Batches(cluster.RunningServices)
+               from services in fault.GroupIntoBatches(cluster.RunningServices)
                select new Batch(cluster, fault, services),
         ];
         RunInParallel(
             phase,
             total: batches.Length * (long)runSeeds.Count,
             jobs: batches.SelectMany(_ => runSeeds.All(), (batch, seed) => (batch, seed)),
-            work: job => (job.batch.Fault, Outages: Measure(job.batch, job.seed)),
+            work: job => (job.batch.Fault, Outages: MeasureOutages(job.batch, job.seed)),
             onResult: result => outages[result.Fault].AddRange(result.Outages));
         return
         [
@@ -104,18 +104,18 @@ internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int reso
     /// <summary>
     /// Injects the fault into one node after another, until each service of the batch has been on an affected node.
     /// </summary>
-    private List<Outage> Measure(Batch batch, ulong seed)
+    private List<Outage> MeasureOutages(Batch batch, ulong seed)
     {
         var (cluster, fault, services) = batch;
-        var measured = new List<Outage>();
-        var unmeasured = services.ToHashSet();
-        var untried = fault.Nodes;
+        var measuredOutages = new List<Outage>();
+        var unmeasuredServices = services.ToHashSet();
+        var untriedNodes = fault.Nodes;
         // For each unmeasured service, the nodes on which it runs. The first estimate is from a run without faults.
         var serviceNodes = services.Select(cluster.BaselineNodesOf);
         while (true)
         {
             // Continue with the service that runs on the fewest untried nodes.
-            var candidates = serviceNodes.Select(each => each & untried).Where(each => !each.IsEmpty);
+            var candidates = serviceNodes.Select(each => each & untriedNodes).Where(each => !each.IsEmpty);
             var nextNodes = candidates.OrderBy(each => each.Count).FirstOrDefault();
             if (nextNodes.IsEmpty) break;
 
@@ -123,25 +123,25 @@ internal sealed class RehearsalRunner(Terminal terminal, SeedSet seeds, int reso
             // untried nodes in one run.
             var node =
                 fault.TargetsOneNode ? nextNodes.Select(each => each)[seed % (ulong)nextNodes.Count] : nextNodes.Lowest;
-            var affectedNodes = fault.TargetsOneNode ? NodeSet.Of(node) : untried;
+            var affectedNodes = fault.TargetsOneNode ? NodeSet.Of(node) : untriedNodes;
             var outages = batch.Run(node, seed);
             Interlocked.Increment(ref _runs);
-            untried -= affectedNodes;
+            untriedNodes -= affectedNodes;
 
             // A service is measured if it ran on an affected node, or if it ran nowhere before the fault.
             foreach (var outage in outages.Where(each => each.NodesBeforeFault.Overlaps(affectedNodes)))
-                if (unmeasured.Remove(outage.Service))
-                    measured.Add(outage);
+                if (unmeasuredServices.Remove(outage.Service))
+                    measuredOutages.Add(outage);
             foreach (var outage in outages.Where(each => each.NodesBeforeFault.IsEmpty))
-                if (unmeasured.Remove(outage.Service))
-                    measured.Add(outage with { Cause = OutageCause.NeverRan });
+                if (unmeasuredServices.Remove(outage.Service))
+                    measuredOutages.Add(outage with { Cause = OutageCause.NeverRan });
 
             // Continue with the nodes on which the remaining services ran in this run.
             serviceNodes =
-                outages.Where(each => unmeasured.Contains(each.Service)).Select(each => each.NodesBeforeFault);
+                outages.Where(each => unmeasuredServices.Contains(each.Service)).Select(each => each.NodesBeforeFault);
         }
 
-        return measured;
+        return measuredOutages;
     }
 
     /// <summary>The services that one run of a fault measures together. It caches the scenario for each node.</summary>

@@ -16,7 +16,7 @@ internal sealed record SwarmFailure(string Name, string Description, RehearsedSe
     /// All failures of these runs, and not only the first of each. The user may have accepted the first failure as
     /// known, and that must not hide another.
     /// </summary>
-    public List<FailureLine> Lines { get; } = [];
+    public List<FailureLine> FailureLines { get; } = [];
 
     /// <summary>The violated invariant; null if a service stays down.</summary>
     public Promise? Broken { get; init; }
@@ -30,7 +30,7 @@ internal sealed record SwarmFailure(string Name, string Description, RehearsedSe
     /// <inheritdoc cref="Advice.Fixes"/>
     public IReadOnlyList<Fix> Fixes { get; init; } = [];
 
-    /// <inheritdoc cref="Advice.Whose"/>
+    /// <inheritdoc cref="Advice.Attribution"/>
     public Attribution? Attribution { get; init; }
 
     /// <inheritdoc cref="Advice.Commands"/>
@@ -56,7 +56,7 @@ internal sealed class RehearsalSwarm(RehearsedCluster cluster, SeedSet seeds, Ti
     /// </summary>
     private readonly TimeSpan _recoveryTime = cluster.Timeout + 3 * cluster.SettleTime
         + cluster.Services.Max(service => service.Members.Max(each =>
-            each.Watch.StartGrace + service.MonitorIntervalOf(each) * each.Watch.Failures));
+            each.Watch.StartGrace + service.GetMonitorInterval(each) * each.Watch.Failures));
 
     /// <summary>
     /// How many times all nodes are powered on, because slow fencing may switch a node off long after the faults. It is
@@ -76,7 +76,7 @@ internal sealed class RehearsalSwarm(RehearsedCluster cluster, SeedSet seeds, Ti
         seeds: {{{seeds}}}
         limit: {{{TimeText.Write(faultsStart + TimeSpan.FromSeconds(90 + 30 * _powerOnCount) + _recoveryTime)}}}
 
-        {{{cluster.Models.Text.TrimEnd()}}}
+        {{{cluster.Models.ScenarioText.TrimEnd()}}}
 
         steps:
         {{{InitialSteps}}}  - {at: {{{TimeAfterStart(0)}}}, for: 60s, chaos: {mix: [{{{FaultKinds}}}]}}
@@ -117,28 +117,29 @@ internal sealed class RehearsalSwarm(RehearsedCluster cluster, SeedSet seeds, Ti
         // The failure is either the unmet claim that a service comes back, or a violated invariant.
         var service = cluster.RunningServices.FirstOrDefault(each => ClaimIdOf(each) == failure.Id);
         var description = service is not null ? $"{service.Id} stays down" : DescribeViolation(run, failure);
-        var group = Failures.Find(each => each.Description == description);
-        if (group is null)
+        var swarmFailure = Failures.Find(each => each.Description == description);
+        if (swarmFailure is null)
         {
-            group = new SwarmFailure($"{Name}-{failure.Id.ToLowerInvariant()}", description, service)
+            swarmFailure = new SwarmFailure($"{Name}-{failure.Id.ToLowerInvariant()}", description, service)
             {
                 Broken = failure.Promise,
             };
-            Failures.Add(group);
+            Failures.Add(swarmFailure);
         }
 
-        group.Seeds.Add(run.Seed);
-        group.Lines.AddRange([.. Failure.FindAll(run).Select(LineOf).Except(group.Lines)]);
+        swarmFailure.Seeds.Add(run.Seed);
+        swarmFailure.FailureLines
+            .AddRange([.. Failure.FindAll(run).Select(CreateFailureLine).Except(swarmFailure.FailureLines)]);
     }
 
     /// <summary>
     /// Returns the smallest scenario with the same failure that can be found within the given number of runs.
     /// </summary>
-    public string Shrink(SwarmFailure failure, int runs, CancellationToken stop)
+    public string Shrink(SwarmFailure failure, int maxRuns, CancellationToken stop)
     {
         var budget = new ShrinkBudget
         {
-            Runs = runs, KeepsCluster = true, IsTimeUp = () => stop.IsCancellationRequested,
+            Runs = maxRuns, KeepsCluster = true, IsTimeUp = () => stop.IsCancellationRequested,
         };
         return Shrinker.Shrink(Scenario, failure.Seeds[0], RunOptions.Default, budget, search: null)?.Text ?? Text;
     }
@@ -150,7 +151,7 @@ internal sealed class RehearsalSwarm(RehearsedCluster cluster, SeedSet seeds, Ti
 
     private string TimeAfterStart(int seconds) => TimeText.Write(faultsStart + TimeSpan.FromSeconds(seconds));
 
-    private FailureLine LineOf(Failure failure) =>
+    private FailureLine CreateFailureLine(Failure failure) =>
         cluster.RunningServices.FirstOrDefault(each => ClaimIdOf(each) == failure.Id) is { } service
             ? new(service.Id, Name, FailureLine.Down)
             : new(failure.Id, Name, FailureLine.Unsafe);

@@ -16,20 +16,20 @@ internal sealed class RehearsedCluster
     /// <summary>A service counts as lost after this time without progress, plus the timeouts of the cluster.</summary>
     public static readonly TimeSpan BaseTimeout = TimeSpan.FromMinutes(3);
 
-    private readonly KnownTimes _known;
+    private readonly KnownTimes _knownTimes;
     private readonly NodeSet[] _baselineNodes;
 
     /// <exception cref="CommandFailure">The cluster has a setting that Ocf refuses.</exception>
-    private RehearsedCluster(ClusterConfiguration original, KnownTimes known)
+    private RehearsedCluster(ClusterConfiguration original, KnownTimes knownTimes)
     {
         Original = original;
-        _known = known;
-        Models = new RehearsalModels(original, known);
+        _knownTimes = knownTimes;
+        Models = new RehearsalModels(original, knownTimes);
         Baseline = ParseWithSafetyInvariants($$"""
             ocf: 1
             name: baseline
             limit: 6h
-            {{Models.Text}}
+            {{Models.ScenarioText}}
             steps:
             {{RehearsedFault.InitialSteps(original)}}  - {at: 5h, stop: {} }
             expect:
@@ -41,7 +41,7 @@ internal sealed class RehearsedCluster
         Services = RehearsedService.ListFor(Cluster);
         var observer = new RunObserver(Services);
         ScenarioRunner.Run(Baseline, seed: 1, observer.CreateRunOptions(TimeSpan.Zero, HoldTime, Timeout));
-        _baselineNodes = [.. Services.Select(service => observer.NodesBefore(service, TimeSpan.MaxValue))];
+        _baselineNodes = [.. Services.Select(service => observer.GetServingNodesBefore(service, TimeSpan.MaxValue))];
         RunningServices = [.. Services.Where(service => !BaselineNodesOf(service).IsEmpty)];
 
         // Allow twice the time of the baseline run, because other seeds may be that much slower. Add the slowest start,
@@ -105,21 +105,25 @@ internal sealed class RehearsedCluster
     /// Prepares a cluster for a rehearsal. Unmanaged resources are made managed, because they run on real nodes but
     /// would never start in the simulator.
     /// </summary>
-    public static RehearsedCluster Prepare(ClusterConfiguration original, KnownTimes known)
+    public static RehearsedCluster Prepare(ClusterConfiguration original, KnownTimes knownTimes)
     {
         var managed =
             SimulatedCluster.MapGroups(original, group => group with { IsManaged = true, IsUnderMaintenance = false })
                 with { Properties = original.Properties with { MaintenanceMode = false } };
-        var withoutAssumptions = new RehearsedCluster(managed, known);
+        var withoutAssumptions = new RehearsedCluster(managed, knownTimes);
         // Placement rules may read node attributes that the file does not set. These values would satisfy the rules.
-        var values = new RuleAttributes(original).AdmittingValues();
-        if (withoutAssumptions.RunningServices.Count == withoutAssumptions.Services.Count || values.Length == 0)
+        var assumedAttributes = new RuleAttributes(original).ChooseUndefinedAttributeValues();
+        if (withoutAssumptions.RunningServices.Count == withoutAssumptions.Services.Count
+            || assumedAttributes.Length == 0)
             return withoutAssumptions;
         // Some services do not run. Try again with those values on every node, except for unused node numbers (Gap).
         var nodes = original.Nodes.Select(node =>
-            node == NodeConfiguration.Gap ? node : node with { Attributes = [.. node.Attributes, .. values] });
+            node == NodeConfiguration.Gap
+                ? node
+                : node with { Attributes = [.. node.Attributes, .. assumedAttributes] });
         var withAssumptions =
-            new RehearsedCluster(managed with { Nodes = [.. nodes] }, known) { AssumedAttributes = values };
+            new RehearsedCluster(
+                managed with { Nodes = [.. nodes] }, knownTimes) { AssumedAttributes = assumedAttributes };
         return withAssumptions.RunningServices.Count > withoutAssumptions.RunningServices.Count
             ? withAssumptions
             : withoutAssumptions;
@@ -150,7 +154,7 @@ internal sealed class RehearsedCluster
     {
         try
         {
-            return new RehearsedCluster(remedy.Apply(Original), _known);
+            return new RehearsedCluster(remedy.Apply(Original), _knownTimes);
         }
         catch (CommandFailure)
         {
@@ -175,9 +179,9 @@ internal sealed class RehearsedCluster
 
         long TicksOf(FencingLevel level)
         {
-            var slowestGuard = level.Heuristics.Select(durationOf).DefaultIfEmpty().Max();
+            var slowestHeuristic = level.Heuristics.Select(durationOf).DefaultIfEmpty().Max();
             var slowestDevice = level.Devices.Max(device => durationOf(device) + device.LongestDelay);
-            return slowestGuard.Ticks + slowestDevice.Ticks;
+            return slowestHeuristic.Ticks + slowestDevice.Ticks;
         }
     }
 }

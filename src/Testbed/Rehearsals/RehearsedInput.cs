@@ -25,7 +25,7 @@ internal sealed record RehearsedInput(
             return new(
                 new(cluster, Remarks: []),
                 Origin: null,
-                [.. findings.Select(each => new DoctorFinding(each, Whose: null, Commands: []))]);
+                [.. findings.Select(each => new DoctorFinding(each, Attribution: null, Commands: []))]);
         }
 
         var source = ClusterSource.Import(files, terminal);

@@ -62,13 +62,13 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
         });
 
     /// <summary>Whether nothing decides which node of a Pacemaker pair fences the other first.</summary>
-    public static bool CanRace(ClusterConfiguration cluster) =>
+    public static bool HasUndecidedFenceRace(ClusterConfiguration cluster) =>
         cluster is { MemberNodes.Count: 2, Quorum.Witness: null, Properties.PriorityFencingDelay.Ticks: 0 };
 
     /// <summary>Returns the remedies that fit the cause of an outage, in the order in which to try them.</summary>
     /// <remarks>A row without a worst outage is a service that never ran.</remarks>
     /// <param name="rows">The rows of one fault, all with the same cause.</param>
-    public IEnumerable<Remedy> For(IReadOnlyList<RehearsalRow> rows)
+    public IEnumerable<Remedy> ProposeForOutage(IReadOnlyList<RehearsalRow> rows)
     {
         var fault = rows[0].Fault;
         var services = rows.Select(row => row.Service).ToList();
@@ -81,61 +81,63 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
 
         // Whether the fault itself takes out a fence device or a whole site. Another power switch is then not proposed.
         // The first kind is named like "power-with-DEVICE", and the second like "site-NAME".
-        var breaksDevice = fault.Name.Contains("-with-", StringComparison.Ordinal)
+        var faultBreaksFenceDevice = fault.Name.Contains("-with-", StringComparison.Ordinal)
             || fault.Name.StartsWith("site-", StringComparison.Ordinal);
         return rows[0].WorstOutage switch
         {
             // The service never ran.
             null => ProposeMoreNodes(services),
             // An invariant was violated.
-            { Broken: not null } => SafetyRemedies(),
+            { BlamedViolation: not null } => ProposeForSafety(),
             // The constraints allow the service on none of the remaining nodes.
-            { Cause: OutageCause.Confined } => ForConfinedServices(services, breaksDevice),
+            { Cause: OutageCause.Confined } => ProposeForConfinedServices(services, faultBreaksFenceDevice),
             // A node was unplugged. A fencing delay is not proposed, because it might favour the unplugged node.
             { Cause: OutageCause.LostRace or OutageCause.NoQuorum or OutageCause.NoNode }
                 when fault.Name == "network" =>
-                [.. QuorumRemedies(), .. CombinePairs(QuorumRemedies(), FallbackFencingRemedies(breaksDevice: false))],
+                [.. ProposeQuorumChanges(),
+                    .. CombinePairs(ProposeQuorumChanges(), ProposeFallbackFencing(faultBreaksFenceDevice: false))],
             { Cause: OutageCause.NoQuorum } =>
-                [.. ProposeDelay(), .. QuorumRemedies(),
-                    .. CombinePairs(QuorumRemedies(), FallbackFencingRemedies(breaksDevice))],
-            { Cause: OutageCause.Unfenced } => FallbackFencingRemedies(breaksDevice),
+                [.. ProposeDelay(), .. ProposeQuorumChanges(),
+                    .. CombinePairs(ProposeQuorumChanges(), ProposeFallbackFencing(faultBreaksFenceDevice))],
+            { Cause: OutageCause.Unfenced } => ProposeFallbackFencing(faultBreaksFenceDevice),
             { Cause: OutageCause.NoNode or OutageCause.Recurs } =>
-                [.. ProposeDelay(), .. ProposePowerSwitchDelay(), .. QuorumRemedies()],
-            _ when fault.IsDeath => [.. RecoveryRemedies(services), .. ProposeShorterMonitors(services)],
-            _ when fault.Name == "stop" => ForFailedStop(services),
+                [.. ProposeDelay(), .. ProposePowerSwitchDelay(), .. ProposeQuorumChanges()],
+            _ when fault.IsDeath => [.. ProposeRestartSettings(services), .. ProposeShorterMonitors(services)],
+            _ when fault.Name == "stop" => ProposeForFailedStop(services),
             // The distributed lock manager (DLM) cannot recover without fencing.
             _ when services.Exists(each => each.UsesDlm) =>
-                [.. EnableFencingRemedies(), .. ProposeMoreNodes(services), .. ProposeTicketArbiters()],
+                [.. ProposeEnablingFencing(), .. ProposeMoreNodes(services), .. ProposeTicketArbiters()],
             _ => [.. ProposeMoreNodes(services), .. ProposeTicketArbiters()],
         };
     }
 
     /// <summary>Returns the remedies to try for a failure under random faults.</summary>
     /// <param name="service">The service that stays down after random faults; null if they were unsafe.</param>
-    public IEnumerable<Remedy> ForRandomFaults(RehearsedService? service) =>
-        service is null ? SafetyRemedies() : [.. RecoveryRemedies(service.Dependencies),
-            .. FallbackFencingRemedies(breaksDevice: false), .. QuorumRemedies()];
+    public IEnumerable<Remedy> ProposeForRandomFaults(RehearsedService? service) =>
+        service is null ? ProposeForSafety() : [.. ProposeRestartSettings(service.Dependencies),
+            .. ProposeFallbackFencing(faultBreaksFenceDevice: false), .. ProposeQuorumChanges()];
 
     /// <summary>
     /// Returns the remedies for services that the constraints allow on none of the remaining nodes. Allowing more nodes
     /// may not suffice, because those nodes also need quorum and working fencing to take a service over.
     /// </summary>
-    private IEnumerable<Remedy> ForConfinedServices(IReadOnlyList<RehearsedService> services, bool breaksDevice)
+    private IEnumerable<Remedy> ProposeForConfinedServices(
+        IReadOnlyList<RehearsedService> services, bool faultBreaksFenceDevice)
     {
         IEnumerable<Remedy> takeover = _cluster.Properties.FencingEnabled
-            ? [.. FallbackFencingRemedies(breaksDevice), .. QuorumRemedies()]
-            : EnableFencingRemedies();
+            ? [.. ProposeFallbackFencing(faultBreaksFenceDevice), .. ProposeQuorumChanges()]
+            : ProposeEnablingFencing();
         return [.. ProposeMoreNodes(services), .. CombinePairs(ProposeMoreNodes(services), takeover)];
     }
 
-    private IEnumerable<Remedy> ForFailedStop(IReadOnlyList<RehearsedService> services) =>
+    private IEnumerable<Remedy> ProposeForFailedStop(IReadOnlyList<RehearsedService> services) =>
     [
-        .. EnableFencingRemedies(),
+        .. ProposeEnablingFencing(),
         .. ProposeFenceOnStop(services),
-        .. CombinePairs(EnableFencingRemedies(), ProposeFenceOnStop(services)),
+        .. CombinePairs(ProposeEnablingFencing(), ProposeFenceOnStop(services)),
         .. ProposeMoreNodes(services),
-        .. QuorumRemedies(),
-        .. FallbackFencingRemedies(breaksDevice: false),
+        .. ProposeQuorumChanges(),
+        .. ProposeFallbackFencing(faultBreaksFenceDevice: false),
     ];
 
     /// <summary>
@@ -143,7 +145,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     /// the intervals, because a trial can also appear to gain time by luck, as the agents' durations are random.
     /// </summary>
     private static bool HasSlowMonitor(RehearsedService service) =>
-        service.Victims.Any(each => service.MonitorIntervalOf(each) - DefaultMonitor >= Adviser.MinDowntimeGain);
+        service.Victims.Any(each => service.GetMonitorInterval(each) - DefaultMonitor >= Adviser.MinDowntimeGain);
 
     /// <summary>Combines each first remedy with each second one, unless they have a fix in common.</summary>
     private static IEnumerable<Remedy> CombinePairs(IEnumerable<Remedy> firsts, IEnumerable<Remedy> seconds) =>
@@ -153,16 +155,16 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     /// Returns the remedies for a violated invariant: each safer setting alone, all of them together, each change of
     /// quorum or fencing, and finally each pair of a setting and such a change.
     /// </summary>
-    private IEnumerable<Remedy> SafetyRemedies()
+    private IEnumerable<Remedy> ProposeForSafety()
     {
-        Remedy[] settingRemedies = [.. SafeSettingRemedies()];
+        Remedy[] settingRemedies = [.. ProposeSafeSettings()];
         Remedy[] combined =
             settingRemedies.Length < 2 ? [] : [settingRemedies.Aggregate((first, next) => first.And(next))];
-        return [.. settingRemedies, .. combined, .. SafeQuorumRemedies(),
-            .. CombinePairs(settingRemedies, SafeQuorumRemedies())];
+        return [.. settingRemedies, .. combined, .. ProposeSafeQuorum(),
+            .. CombinePairs(settingRemedies, ProposeSafeQuorum())];
     }
 
-    private IEnumerable<Remedy> SafeSettingRemedies()
+    private IEnumerable<Remedy> ProposeSafeSettings()
     {
         if (_cluster.Properties is { FencingEnabled: true, StartupFencing: false })
             yield return new(
@@ -171,17 +173,17 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
         if (FencingGap.FindAll(_cluster).Any())
             yield return new(
                 $"fence by power, as with '{PowerAgent}', in the place of the storage devices",
-                [new Fix.FenceByPower()], cluster => WithDevices(cluster, ByPower));
-        var asynchronous = MemberRemedies(
+                [new Fix.FenceByPower()], cluster => WithDevices(cluster, ToPowerDevice));
+        var asynchronous = ProposeResourceSetting(
             rehearsed.Services, "synchronous replication, unless it can afford the loss",
-            (_, each) => each.HasLocalData && each.Parameters.Any(UnsafeSetting.IsAsynchronous), Synchronous,
+            (_, each) => each.HasLocalData && each.Parameters.Any(UnsafeSetting.IsAsynchronous), MakeSynchronous,
             id => new Fix.SynchronousReplication(id));
         foreach (var remedy in asynchronous) yield return remedy;
 
-        FencingDevice ByPower(FencingDevice device) => device.Cuts != FencingScope.Storage ? device
+        FencingDevice ToPowerDevice(FencingDevice device) => device.Cuts != FencingScope.Storage ? device
             : device with { Agent = PowerAgent, Cuts = FencingScope.Power, Resources = [], Parameters = [] };
 
-        static Resource Synchronous(Resource database) => database with
+        static Resource MakeSynchronous(Resource database) => database with
         {
             Parameters =
             [
@@ -203,19 +205,19 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     /// Returns the changes of quorum and fencing that can restore safety. A pair without <c>wait-for-all</c> needs
     /// special ones, because each of its nodes has quorum on its own as soon as it boots.
     /// </summary>
-    private IEnumerable<Remedy> SafeQuorumRemedies()
+    private IEnumerable<Remedy> ProposeSafeQuorum()
     {
-        if (_cluster.Quorum is not { TwoNode: true, Waits: false }) return EnableFencingRemedies();
+        if (_cluster.Quorum is not { TwoNode: true, Waits: false }) return ProposeEnablingFencing();
         var wait = new Remedy(
             "write 'wait-for-all: true' under 'quorum'", [new Fix.WaitForAll()],
             cluster => cluster with { Quorum = cluster.Quorum with { WaitForAll = true } });
         return _cluster.Properties.FencingEnabled
-            ? [wait, .. CombinePairs([wait], ProposeDelay()), .. QuorumRemedies()]
-            : [.. EnableFencingRemedies(), .. CombinePairs(EnableFencingRemedies(), [wait])];
+            ? [wait, .. CombinePairs([wait], ProposeDelay()), .. ProposeQuorumChanges()]
+            : [.. ProposeEnablingFencing(), .. CombinePairs(ProposeEnablingFencing(), [wait])];
     }
 
     /// <summary>Proposes ways to turn fencing on; none if it is on already.</summary>
-    private IEnumerable<Remedy> EnableFencingRemedies()
+    private IEnumerable<Remedy> ProposeEnablingFencing()
     {
         if (_cluster.Properties.FencingEnabled) return [];
         var enableFencing = new Remedy(
@@ -223,11 +225,11 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
             cluster => cluster with { Properties = cluster.Properties with { FencingEnabled = true } });
         var options = new List<Remedy>();
         if (_cluster.Fencing.Count > 0) options.Add(enableFencing);
-        if (CanAddPowerSwitch) options.Add(enableFencing.And(PowerSwitchRemedy()));
-        return [.. options, .. CombinePairs(options, QuorumRemedies())];
+        if (CanAddPowerSwitch) options.Add(enableFencing.And(CreatePowerSwitchRemedy()));
+        return [.. options, .. CombinePairs(options, ProposeQuorumChanges())];
     }
 
-    private IEnumerable<Remedy> QuorumRemedies()
+    private IEnumerable<Remedy> ProposeQuorumChanges()
     {
         if (IsPair && _cluster.Quorum is { TwoNode: false, HasRules: false })
             yield return new(
@@ -242,13 +244,13 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     }
 
     /// <summary>Proposes a further fencing level: a power switch, or the nodes' watchdogs.</summary>
-    private IEnumerable<Remedy> FallbackFencingRemedies(bool breaksDevice)
+    private IEnumerable<Remedy> ProposeFallbackFencing(bool faultBreaksFenceDevice)
     {
-        if (!breaksDevice && CanAddPowerSwitch) yield return PowerSwitchRemedy();
+        if (!faultBreaksFenceDevice && CanAddPowerSwitch) yield return CreatePowerSwitchRemedy();
         if (HasWatchdog) yield break;
         var timeout =
             TimeSpan.FromSeconds(Math.Max(30, Math.Ceiling(MinWatchdogTimeout(_cluster.Timing).TotalSeconds)));
-        var watchdog = LastLevelRemedy(
+        var watchdog = CreateLastLevelRemedy(
             "add the nodes' watchdogs as the last fencing level "
             + $"('fence_watchdog', 'timeout: {TimeText.Write(timeout)}')",
             FencingDevice.WatchdogAgent, timeout, new Fix.AddWatchdogs(timeout));
@@ -260,13 +262,13 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     /// Returns the remedy that adds a power switch. A Pacemaker pair also gets a delay, whereas an Ocf pair gives one
     /// node a head start by itself.
     /// </summary>
-    private Remedy PowerSwitchRemedy()
+    private Remedy CreatePowerSwitchRemedy()
     {
         var device = PowerAgent == Platform.PduAgent ? "a switched PDU, such as" : "the fence agent of your cloud,";
-        var added = LastLevelRemedy(
+        var added = CreateLastLevelRemedy(
             $"add {device} '{PowerAgent}', as the last fencing level", PowerAgent,
             _cluster.Properties.FencingTimeout, new Fix.AddPowerSwitch());
-        if (origin is null || !CanRace(_cluster)) return added;
+        if (origin is null || !HasUndecidedFenceRace(_cluster)) return added;
         // The last node waits before it fences, so that the first one wins the race.
         var node = _cluster.MemberNodes.Select(each => each)[^1];
         var delays = new TimeSpan[_cluster.Nodes.Count];
@@ -280,7 +282,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     }
 
     /// <summary>Returns the remedy that adds a device for all nodes as their last fencing level.</summary>
-    private static Remedy LastLevelRemedy(string text, string agent, TimeSpan timeout, Fix fix) =>
+    private static Remedy CreateLastLevelRemedy(string text, string agent, TimeSpan timeout, Fix fix) =>
         new(text, [fix], cluster =>
         {
             var device = new FencingDevice(
@@ -318,7 +320,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
         var delays = new TimeSpan[_cluster.Nodes.Count];
         var time = TimeSpan.FromSeconds(Math.Ceiling(minDelay.TotalSeconds));
         delays[node.Index] = time;
-        return DeviceRemedy(
+        return CreateDeviceRemedy(
             $"give {device.Id} 'delay: {{{_cluster.NameOf(node)}: {TimeText.Write(time)}}}' as its only delay",
             [device], id => new Fix.Delay(id, _cluster.MemberNodes.Lowest, time),
             each => each with { Delays = delays, DelayMax = default });
@@ -362,7 +364,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
         var timeout = TimeSpan.FromSeconds(earlyDevices.Max(GetProposedSeconds));
         earlyDevices.RemoveAll(each => each.Timeout <= timeout);
         if (earlyDevices.Count > 0)
-            yield return DeviceRemedy(
+            yield return CreateDeviceRemedy(
                 $"give {Rehearsal.FormatList(earlyDevices.Select(each => each.Id))} 'timeout: "
                 + $"{TimeText.Write(timeout)}', "
                 + "if a test shows that this is enough", earlyDevices, id => new Fix.DeviceTimeout(id, timeout),
@@ -378,7 +380,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     }
 
     /// <summary>Returns the remedy that applies a change to each of the given fence devices.</summary>
-    private static Remedy DeviceRemedy(
+    private static Remedy CreateDeviceRemedy(
         string text, List<FencingDevice> affected, Func<string, Fix> fix, Func<FencingDevice, FencingDevice> change) =>
         new(text, affected.ConvertAll(each => fix(each.Id)), cluster => cluster with
         {
@@ -387,19 +389,19 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
         });
 
     /// <summary>Proposes settings that let a dead resource be restarted: each alone, and then all together.</summary>
-    private static IEnumerable<Remedy> RecoveryRemedies(IReadOnlyList<RehearsedService> services)
+    private static IEnumerable<Remedy> ProposeRestartSettings(IReadOnlyList<RehearsedService> services)
     {
         Remedy[] all =
         [
-            .. MemberRemedies(
+            .. ProposeResourceSetting(
                 services, "'monitor: 10s'", (_, each) => !each.IsWatched && !RehearsedService.IsSapHelper(each),
                 WithDefaultMonitor, id => new Fix.Monitor(id)),
-            .. MemberRemedies(
+            .. ProposeResourceSetting(
                 services, "'on-fail: {monitor: restart}'",
                 (_, each) => each.OnFail.Monitor is OnFail.Ignore or OnFail.Block or OnFail.Stop,
                 each => each with { OnFail = each.OnFail with { Monitor = OnFail.Restart } },
                 id => new Fix.SetOnFail(id, "monitor", OnFail.Restart)),
-            .. MemberRemedies(
+            .. ProposeResourceSetting(
                 services, "'failure-timeout: 1m'",
                 // A failure timeout of zero means that failures never expire.
                 (_, each) => each is { MigrationThreshold: > 0, FailureTimeout.TotalMinutes: 0 or > 1 },
@@ -409,38 +411,41 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     }
 
     private static IEnumerable<Remedy> ProposeShorterMonitors(IReadOnlyList<RehearsedService> services) =>
-        MemberRemedies(
+        ProposeResourceSetting(
             services, "'monitor: 10s'",
-            (service, each) => service.Victims.Contains(each) && service.MonitorIntervalOf(each) > DefaultMonitor,
+            (service, each) => service.Victims.Contains(each) && service.GetMonitorInterval(each) > DefaultMonitor,
             WithDefaultMonitor, id => new Fix.Monitor(id));
 
     private static Resource WithDefaultMonitor(Resource resource) => resource with { Monitor = DefaultMonitor };
 
-    private static IEnumerable<Remedy> ProposeFenceOnStop(IReadOnlyList<RehearsedService> services) => MemberRemedies(
-        services, "'on-fail: {stop: fence}'", (_, each) => each.OnFail.Stop == OnFail.Block,
-        each => each with { OnFail = each.OnFail with { Stop = OnFail.Fence } },
-        id => new Fix.SetOnFail(id, "stop", OnFail.Fence));
+    private static IEnumerable<Remedy> ProposeFenceOnStop(IReadOnlyList<RehearsedService> services) =>
+        ProposeResourceSetting(
+            services, "'on-fail: {stop: fence}'", (_, each) => each.OnFail.Stop == OnFail.Block,
+            each => each with { OnFail = each.OnFail with { Stop = OnFail.Fence } },
+            id => new Fix.SetOnFail(id, "stop", OnFail.Fence));
 
     /// <summary>
     /// Returns the remedy that applies <paramref name="change"/> to every member resource that <paramref name="lacks"/>
     /// the setting; nothing if none does.
     /// </summary>
-    private static IEnumerable<Remedy> MemberRemedies(
+    private static IEnumerable<Remedy> ProposeResourceSetting(
         IReadOnlyList<RehearsedService> services, string setting, Func<RehearsedService, Resource, bool> lacks,
         Func<Resource, Resource> change, Func<string, Fix> fix)
     {
         var ids = services.SelectMany(service => service.Members.Where(each => lacks(service, each)))
-            .Select(WrittenId).Distinct().ToList();
+            .Select(GetConfiguredId).Distinct().ToList();
         if (ids.Count > 0)
             yield return new(
                 $"give {Rehearsal.FormatList(ids)} {setting}", [.. ids.Select(fix)],
                 cluster => SimulatedCluster.MapGroups(cluster, group => group with
                 {
-                    Members = [.. group.Members.Select(each => ids.Contains(WrittenId(each)) ? change(each) : each)],
+                    Members =
+                        [.. group.Members.Select(each => ids.Contains(GetConfiguredId(each)) ? change(each) : each)],
                 }));
 
         // The id as the cluster file has it, without the suffix of a clone instance.
-        static string WrittenId(Resource each) => each.Instance is null ? each.Id : each.Id[..each.Id.LastIndexOf('-')];
+        static string GetConfiguredId(Resource each) =>
+            each.Instance is null ? each.Id : each.Id[..each.Id.LastIndexOf('-')];
     }
 
     /// <summary>
@@ -455,7 +460,8 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
         Remedy[] all =
         [
             .. ProposeAllowing(ids => $"remove the ban that a move of {ids} has left behind",
-                each => bans.AvoidedNodes(each) & (origin?.LeftoverBans(each.Id) ?? NodeSet.Empty), removesBan: true),
+                each => bans.AvoidedNodes(each) & (origin?.GetNodesWithOnlyLeftoverBans(each.Id) ?? NodeSet.Empty),
+                removesBan: true),
             .. ProposeAllowing(
                 ids => $"remove the ban of {ids}, {Proviso}", each => bans.AvoidedNodes(each), removesBan: true),
             .. ProposeAllowing(ids => $"give {ids} a 'prefer' for each node, {Proviso}",

@@ -8,7 +8,7 @@ namespace Ocf.TestbedCli;
 /// <summary>
 /// The interactive loop of a replay. It reads one command per line, from a person or a script, until the input ends.
 /// </summary>
-internal sealed class ReplaySession(TimeMachine timeMachine, Scenario scenario, ReplayText text, Terminal terminal)
+internal sealed class ReplaySession(TimeMachine timeMachine, Scenario scenario, ReplayText display, Terminal terminal)
 {
     private static readonly (string Usage, string Meaning)[] Commands =
     [
@@ -61,16 +61,16 @@ internal sealed class ReplaySession(TimeMachine timeMachine, Scenario scenario, 
             case "state":
                 if (argument is not null && scenario.Cluster.FindNode(argument) is null)
                     return $"there is no node '{argument}'";
-                text.ShowState(argument);
+                display.ShowState(argument);
                 return null;
             case "why":
-                text.ShowCauses();
+                display.ShowCauses();
                 return null;
             case "fork":
                 if (!ulong.TryParse(argument, NumberStyles.None, CultureInfo.InvariantCulture, out var seed))
                     return "fork needs a seed, such as: fork 7";
                 timeMachine.Fork(seed);
-                text.ShowPosition();
+                display.ShowPosition();
                 return null;
             default:
                 return Navigate(command, argument);
@@ -80,7 +80,7 @@ internal sealed class ReplaySession(TimeMachine timeMachine, Scenario scenario, 
     /// <summary>Executes a command that moves through the run. Returns an error message, or null on success.</summary>
     private string? Navigate(string command, string? argument)
     {
-        var before = timeMachine.Look();
+        var stateBefore = timeMachine.Look();
         // The argument as a number: a count for "step" and "back", or an event's number for "event".
         var count = 1L;
         var isValidCount = argument is null
@@ -117,8 +117,8 @@ internal sealed class ReplaySession(TimeMachine timeMachine, Scenario scenario, 
                 return $"'{command}' is no command{hint} ('help' lists them)";
         }
 
-        text.ShowPosition();
-        if (command is "step" or "back") text.ShowChanges(before);
+        display.ShowPosition();
+        if (command is "step" or "back") display.ShowChanges(stateBefore);
         return null;
     }
 

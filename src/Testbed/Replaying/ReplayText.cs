@@ -82,9 +82,9 @@ internal sealed class ReplayText(TimeMachine timeMachine, Scenario scenario, Ter
     /// Returns whether two events repeat each other, like a heartbeat that was scheduled by the previous one. Such
     /// repeats are not listed.
     /// </summary>
-    private static bool AreAlike(in RecordedEvent one, in RecordedEvent other) =>
-        one.Kind == other.Kind && one.Node == other.Node && one.Content is not null
-        && EventWords.NameOf(one.Content) == EventWords.NameOf(other.Content);
+    private static bool AreAlike(in RecordedEvent first, in RecordedEvent second) =>
+        first.Kind == second.Kind && first.Node == second.Node && first.Content is not null
+        && EventWords.NameOf(first.Content) == EventWords.NameOf(second.Content);
 
     private void ShowRepeatCount(int count)
     {

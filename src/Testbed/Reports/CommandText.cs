@@ -14,11 +14,13 @@ internal sealed record CommandText(string Verb, string FileName)
     /// </summary>
     public static string Program { get; } = Environment.GetEnvironmentVariable("OCF_COMMAND") ?? "ocf";
 
-    public string Repeat(SeedSet seeds) =>
-        seeds.Count == 1 ? RepeatSeed(seeds.All().First()) : $"{Program} {Verb} {Quoted(FileName)} --seeds {seeds}";
+    public string FormatForSeeds(SeedSet seeds) =>
+        seeds.Count == 1
+            ? FormatForSeed(seeds.All().First())
+            : $"{Program} {Verb} {QuoteForShell(FileName)} --seeds {seeds}";
 
-    public string RepeatSeed(ulong seed) => $"{Program} {Verb} {Quoted(FileName)} --seed {seed}";
+    public string FormatForSeed(ulong seed) => $"{Program} {Verb} {QuoteForShell(FileName)} --seed {seed}";
 
-    public static string Quoted(string word) =>
+    public static string QuoteForShell(string word) =>
         word.IndexOfAny(ShellSpecialCharacters) < 0 ? word : $"'{word.Replace("'", "'\\''")}'";
 }

@@ -35,7 +35,7 @@ internal sealed class ConsoleReport(Terminal terminal)
         _out.WriteLine(scenario.Summary);
         _out.WriteLine();
         if (scenario.Story.Count > 0) WriteKeyEvents(scenario);
-        _out.WriteLine($"Claims, {SeedsInWords(scenario.Seeds)}");
+        _out.WriteLine($"Claims, {DescribeSeeds(scenario.Seeds)}");
         // An invariant is "not exercised" if no run gave it anything to check. Those are only listed by name.
         var exercised = scenario.Claims.Where(claim => claim.Judgements.Overall != Judgement.NotExercised);
         var notExercised = scenario.Claims.Where(claim => claim.Judgements.Overall == Judgement.NotExercised);
@@ -44,7 +44,7 @@ internal sealed class ConsoleReport(Terminal terminal)
         foreach (var limit in scenario.Limits) WriteLimit(limit);
         JudgementText.WriteRemarks(scenario.Remarks, scenario.RemarksFail, terminal);
         _out.WriteLine();
-        foreach (var line in Totals(scenario)) _out.WriteLine(line);
+        foreach (var line in FormatTotals(scenario)) _out.WriteLine(line);
         if (scenario.Excused.Line is { } exemptionLine) _out.WriteLine(exemptionLine);
         if (scenario.Note != "") _out.WriteLine(scenario.Note);
         _out.WriteLine(FormatTimes(scenario));
@@ -81,7 +81,7 @@ internal sealed class ConsoleReport(Terminal terminal)
 
         JudgementText.WriteRemarks(scenario.Remarks, scenario.RemarksFail, terminal);
         if (scenario.Verdict != RunVerdict.Passed)
-            foreach (var line in Totals(scenario))
+            foreach (var line in FormatTotals(scenario))
                 _out.WriteLine($"        {line}");
         _out.WriteLine(terminal.Dim($"        {scenario.Repeat}"));
     }
@@ -89,8 +89,8 @@ internal sealed class ConsoleReport(Terminal terminal)
     /// <summary>
     /// Returns the lines that group the failed runs and, if runs went on after a failed claim, their longest times.
     /// </summary>
-    private static IEnumerable<string> Totals(ScenarioReport scenario) =>
-        scenario.Groups.Lines()
+    private static IEnumerable<string> FormatTotals(ScenarioReport scenario) =>
+        scenario.Groups.FormatReportLines()
             .Concat(scenario.Options.StopAtBrokenClaim ? [] : MeasuredTable.FormatLongestTimes(scenario));
 
     private void WriteKeyEvents(ScenarioReport scenario)
@@ -109,10 +109,10 @@ internal sealed class ConsoleReport(Terminal terminal)
     private void WriteClaim(ClaimReport claim, bool explain, bool isPremature = false)
     {
         var mark = claim.IsUnseen ? Unseen : FormatVerdict(claim.Verdict);
-        var head = JudgementText.FormatPrefix(mark, claim.Kind, claim.Judgements, claim.Verdict == Verdict.Undecided);
+        var prefix = JudgementText.FormatPrefix(mark, claim.Kind, claim.Judgements, claim.Verdict == Verdict.Undecided);
         var qualifier =
             isPremature ? " (only before its fault took effect)" : JudgementText.FormatJudgedSuffix(claim.Judgements);
-        _out.WriteLine($"  {head}  {claim.Id,-20}  {claim.Text}{qualifier}".TrimEnd());
+        _out.WriteLine($"  {prefix}  {claim.Id,-20}  {claim.Text}{qualifier}".TrimEnd());
         foreach (var line in JudgementText.ListReasons(claim.Judgements)) _out.WriteLine($"          {line}");
         foreach (var run in claim.Failures.Take(MaxFailuresShown))
         {
@@ -123,8 +123,8 @@ internal sealed class ConsoleReport(Terminal terminal)
             _out.WriteLine($"          {run.Repeat}");
         }
 
-        var more = claim.FailureCount - Math.Min(MaxFailuresShown, claim.Failures.Count);
-        if (more > 0) _out.WriteLine($"          and in {HumanFormat.Count(more, "more run")}");
+        var omittedCount = claim.FailureCount - Math.Min(MaxFailuresShown, claim.Failures.Count);
+        if (omittedCount > 0) _out.WriteLine($"          and in {HumanFormat.Count(omittedCount, "more run")}");
     }
 
     private static bool IsPremature(ClaimReport claim, ScenarioReport scenario) => claim.Verdict == Verdict.Held
@@ -152,7 +152,7 @@ internal sealed class ConsoleReport(Terminal terminal)
         (scenario.Seeds.Count == 1 ? "seed " : "seeds ") + scenario.Seeds +
         (scenario.TraceHash == "" ? "" : $", trace hash {scenario.TraceHash}");
 
-    private static string SeedsInWords(SeedSet seeds) =>
+    private static string DescribeSeeds(SeedSet seeds) =>
         seeds.Count == 1 ? $"seed {seeds}" : $"{HumanFormat.Number((long)seeds.Count)} seeds ({seeds})";
 
     private string FormatVerdict(Verdict verdict) => verdict switch

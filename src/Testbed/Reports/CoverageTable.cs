@@ -30,8 +30,8 @@ internal static class CoverageTable
         var reached = rows.Count(row => row.Count > 0);
         output.WriteLine($"{reached} of {rows.Count} reached, {rows.Count - reached} never");
         foreach (var scenario in report.Scenarios)
-            if (scenario.Coverage is { NeverMet: { } pairs } coverage)
-                WriteFeatures(scenario.Name, [.. coverage.Features], [.. pairs], output);
+            if (scenario.Coverage is { NeverMet: { } neverMetPairs } coverage)
+                WriteFeatures(scenario.Name, [.. coverage.Features], [.. neverMetPairs], output);
     }
 
     /// <summary>Appends the coverage to a Markdown page, as a collapsed table.</summary>
@@ -39,8 +39,9 @@ internal static class CoverageTable
     {
         var rows = SumRows(report);
         if (rows.Count == 0) return;
-        var never = rows.Count(row => row.Count == 0);
-        page.AppendLine().AppendLine($"<details><summary>Coverage: {never} of {rows.Count} never reached</summary>")
+        var neverReachedCount = rows.Count(row => row.Count == 0);
+        page.AppendLine()
+            .AppendLine($"<details><summary>Coverage: {neverReachedCount} of {rows.Count} never reached</summary>")
             .AppendLine();
         page.AppendLine("| what | name | times | scenarios |").AppendLine("|---|---|---|---|");
         foreach (var row in rows)
@@ -68,13 +69,13 @@ internal static class CoverageTable
         json.WriteStartArray("never");
         foreach (var row in coverage.Rows.Where(row => row.Count == 0)) json.WriteStringValue(row.Name);
         json.WriteEndArray();
-        if (coverage.NeverMet is { } pairs)
+        if (coverage.NeverMet is { } neverMetPairs)
         {
             json.WriteStartObject("features");
             foreach (var (name, runs) in coverage.Features) json.WriteNumber(name, runs);
             json.WriteEndObject();
             json.WriteStartArray("neverMet");
-            foreach (var (one, other) in pairs) json.WriteStringValue($"{one} + {other}");
+            foreach (var (one, other) in neverMetPairs) json.WriteStringValue($"{one} + {other}");
             json.WriteEndArray();
         }
 
@@ -88,9 +89,10 @@ internal static class CoverageTable
     /// Long rows are wrapped.
     /// </summary>
     private static void WriteFeatures(
-        string scenario, (string Name, long Runs)[] features, (string One, string Other)[] pairs, TextWriter output)
+        string scenario, (string Name, long Runs)[] features, (string One, string Other)[] neverMetPairs,
+        TextWriter output)
     {
-        var missed = pairs.ToLookup(pair => pair.One, pair => pair.Other);
+        var neverMetByFeature = neverMetPairs.ToLookup(pair => pair.One, pair => pair.Other);
         var width = features.Max(each => each.Name.Length);
         output.WriteLine();
         output.WriteLine($"Features of {scenario}");
@@ -99,7 +101,7 @@ internal static class CoverageTable
         {
             var line = $"  {name.PadRight(width)}  {(runs == 0 ? "never" : HumanFormat.Number(runs)),9} ";
             var indent = new string(' ', line.Length);
-            foreach (var other in missed[name])
+            foreach (var other in neverMetByFeature[name])
             {
                 if (line.Length + other.Length + 2 > MaxLineWidth)
                 {
@@ -115,7 +117,7 @@ internal static class CoverageTable
 
         output.WriteLine(
             $"{features.Count(each => each.Runs > 0)} of {features.Length} features generated, "
-            + $"{HumanFormat.Count(pairs.Length, "pair")} of them never met");
+            + $"{HumanFormat.Count(neverMetPairs.Length, "pair")} of them never met");
     }
 
     /// <summary>Adds up the coverage of all scenarios. Their rows are matched by position.</summary>

@@ -61,7 +61,7 @@ internal static class EventLines
     {
         private readonly Recording _recording = results.Recording;
         private readonly IReadOnlyList<KeyEvent> _keyEvents = results.ShownRun.Story;
-        private readonly HashSet<long> _causes = CausesIn(results.Recording);
+        private readonly HashSet<long> _causeNumbers = FindCauseNumbers(results.Recording);
         private int _nextKeyEvent;
         private int _nextLostPacket;
         private long _heartbeatCount;
@@ -80,12 +80,12 @@ internal static class EventLines
             // events that precede this event, then this event, and then whatever occurred during it.
             WriteKeyEvents(recorded.Number - 1);
             FlushHeartbeats(recorded.Time);
-            if (!IsWritten(recorded.Number)) _heartbeatCount++;
+            if (!HasOwnLine(recorded.Number)) _heartbeatCount++;
             else
                 Write(recorded.Time, EventWords.KindOf(recorded), json =>
                 {
                     json.WriteNumber("event", recorded.Number);
-                    if (recorded.Cause > 0 && IsWritten(recorded.Cause)) json.WriteNumber("cause", recorded.Cause);
+                    if (recorded.Cause > 0 && HasOwnLine(recorded.Cause)) json.WriteNumber("cause", recorded.Cause);
                     if (recorded.Node is { } node) json.WriteString("node", NameOf(node));
                     if (recorded.From is { } from) json.WriteString("from", NameOf(from));
                     if (recorded.Content is not null) json.WriteString("what", EventWords.NameOf(recorded.Content));
@@ -102,8 +102,8 @@ internal static class EventLines
         }
 
         /// <summary>Returns whether an event gets a line: it is no heartbeat, or has caused something else.</summary>
-        private bool IsWritten(long number) =>
-            _causes.Contains(number) || !EventWords.IsBeat(_recording.Events[(int)number - 1].Content);
+        private bool HasOwnLine(long number) =>
+            _causeNumbers.Contains(number) || !EventWords.IsBeat(_recording.Events[(int)number - 1].Content);
 
         private void WriteLostPackets(long lastEventNumber)
         {
@@ -128,12 +128,12 @@ internal static class EventLines
             for (; _nextKeyEvent < _keyEvents.Count
                 && _keyEvents[_nextKeyEvent].Number <= lastEventNumber; _nextKeyEvent++)
             {
-                var change = _keyEvents[_nextKeyEvent];
-                Write(change.Time, change.What.Kind, json =>
+                var keyEvent = _keyEvents[_nextKeyEvent];
+                Write(keyEvent.Time, keyEvent.What.Kind, json =>
                 {
-                    json.WriteNumber("event", change.Number);
-                    if (change.Node is { } node) json.WriteString("node", NameOf(node));
-                    json.WriteString("text", change.Text);
+                    json.WriteNumber("event", keyEvent.Number);
+                    if (keyEvent.Node is { } node) json.WriteString("node", NameOf(node));
+                    json.WriteString("text", keyEvent.Text);
                 });
             }
         }
@@ -161,7 +161,7 @@ internal static class EventLines
         /// <summary>
         /// Returns the numbers of the events that caused something other than a heartbeat or its timer.
         /// </summary>
-        private static HashSet<long> CausesIn(Recording recording)
+        private static HashSet<long> FindCauseNumbers(Recording recording)
         {
             var causes = new HashSet<long>();
             foreach (var recorded in recording.Events)

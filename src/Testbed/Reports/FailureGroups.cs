@@ -19,13 +19,13 @@ internal sealed class FailureGroups
         .ThenBy(group => group.Seeds.Min).ThenBy(group => group.Symptom, StringComparer.Ordinal);
 
     /// <summary>Returns the progress line to print for a run during the sweep, or null if the run passed.</summary>
-    public static string? Headline(RunResult run) => GroupsOf(run).FirstOrDefault() is { } first
+    public static string? FormatProgressLine(RunResult run) => CreateGroups(run).FirstOrDefault() is { } first
         ? $"seed {run.Seed}: {first.Id}: {first.Example}"
         : null;
 
     public void Add(RunResult run)
     {
-        foreach (var group in GroupsOf(run)) Add(group);
+        foreach (var group in CreateGroups(run)) Add(group);
     }
 
     public void Add(FailureGroups other)
@@ -34,15 +34,16 @@ internal sealed class FailureGroups
     }
 
     /// <summary>Adds the groups from one scenario's object in a JSON report, such as that of another shard.</summary>
-    public void Add(JsonElement parent)
+    public void Add(JsonElement scenarioJson)
     {
-        if (!parent.TryGetProperty("failureKinds", out var groups)) return;
+        if (!scenarioJson.TryGetProperty("failureKinds", out var groups)) return;
         foreach (var json in groups.EnumerateArray())
         {
             SortedSet<ulong> seeds = [.. json.GetProperty("seeds").EnumerateArray().Select(each => each.GetUInt64())];
-            Add(new Group(Text("id"), Text("symptom"), Text("example"), json.GetProperty("runs").GetInt64(), seeds));
+            Add(new Group(ReadString("id"), ReadString("symptom"), ReadString("example"),
+                json.GetProperty("runs").GetInt64(), seeds));
 
-            string Text(string name) =>
+            string ReadString(string name) =>
                 json.GetProperty(name).GetString() ?? throw new FormatException($"{name} is null");
         }
     }
@@ -50,7 +51,7 @@ internal sealed class FailureGroups
     /// <summary>
     /// Returns the lines for the report. Returns none if only one seed failed, because the claims already show it.
     /// </summary>
-    public IEnumerable<string> Lines()
+    public IEnumerable<string> FormatReportLines()
     {
         var hasSeveralSeeds = _groups.Values.SelectMany(group => group.Seeds).Distinct().Skip(1).Any();
         if (!hasSeveralSeeds) yield break;
@@ -70,7 +71,7 @@ internal sealed class FailureGroups
     /// Returns a group for each failure of the run, or for each open claim of an undecided run. The open claims of a
     /// failed run are ignored, because they only result from its early end.
     /// </summary>
-    private static IEnumerable<Group> GroupsOf(RunResult run)
+    private static IEnumerable<Group> CreateGroups(RunResult run)
     {
         const string Open = "not decided";
         return run.Verdict == Scenarios.Verdict.Undecided
@@ -83,11 +84,11 @@ internal sealed class FailureGroups
     private void Add(Group added)
     {
         var key = (added.Id, added.Symptom);
-        if (!_groups.TryGetValue(key, out var known)) known = added with { Runs = 0, Seeds = [] };
-        var example = added.Seeds.Min < known.Seeds.Min ? added.Example : known.Example;
-        known.Seeds.UnionWith(added.Seeds);
-        while (known.Seeds.Count > MaxSeedsKept) known.Seeds.Remove(known.Seeds.Max);
-        _groups[key] = known with { Example = example, Runs = known.Runs + added.Runs };
+        if (!_groups.TryGetValue(key, out var merged)) merged = added with { Runs = 0, Seeds = [] };
+        var example = added.Seeds.Min < merged.Seeds.Min ? added.Example : merged.Example;
+        merged.Seeds.UnionWith(added.Seeds);
+        while (merged.Seeds.Count > MaxSeedsKept) merged.Seeds.Remove(merged.Seeds.Max);
+        _groups[key] = merged with { Example = example, Runs = merged.Runs + added.Runs };
     }
 
     /// <summary>The runs that failed in the same way. Its properties are keys in the JSON reports.</summary>

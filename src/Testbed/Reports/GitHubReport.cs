@@ -34,7 +34,7 @@ internal sealed class GitHubReport(Func<string, string?> getVariable)
         where finding.Verdict == Verdict.Failed
         select $"::error file={EscapeProperty(scenario.FileName)},line={finding.Line},"
             + $"title={EscapeProperty(finding.Rule["OCF/".Length..])}::"
-            + EscapeData($"{finding.Message}\n{finding.Repeat}");
+            + EscapeData($"{finding.Message}\n{finding.RepeatCommand}");
 
     private static void Append(string path, string summary)
     {

@@ -67,22 +67,22 @@ internal static class JUnitDocument
     {
         using var xml = XmlWriter.Create(stream, XmlOutput.Settings);
         xml.WriteStartElement("testsuites");
-        xml.WriteAttributeString("time", Seconds(time));
+        xml.WriteAttributeString("time", FormatSeconds(time));
         foreach (var suite in suites) WriteSuite(xml, suite);
         xml.WriteEndElement();
     }
 
-    public static string Seconds(TimeSpan span) => span.TotalSeconds.ToString("F3", CultureInfo.InvariantCulture);
+    public static string FormatSeconds(TimeSpan span) => span.TotalSeconds.ToString("F3", CultureInfo.InvariantCulture);
 
     private static void WriteSuite(XmlWriter xml, JUnitSuite suite)
     {
         xml.WriteStartElement("testsuite");
         xml.WriteAttributeString("name", suite.Name);
-        xml.WriteAttributeString("tests", Number(suite.Cases.Count));
-        xml.WriteAttributeString("failures", Count(suite, JUnitResult.Failure));
-        xml.WriteAttributeString("errors", Count(suite, JUnitResult.Error));
-        xml.WriteAttributeString("skipped", Count(suite, JUnitResult.Skipped));
-        xml.WriteAttributeString("time", Seconds(suite.Time));
+        xml.WriteAttributeString("tests", FormatNumber(suite.Cases.Count));
+        xml.WriteAttributeString("failures", FormatCount(suite, JUnitResult.Failure));
+        xml.WriteAttributeString("errors", FormatCount(suite, JUnitResult.Error));
+        xml.WriteAttributeString("skipped", FormatCount(suite, JUnitResult.Skipped));
+        xml.WriteAttributeString("time", FormatSeconds(suite.Time));
         if (suite.StartedAt is { } start)
             xml.WriteAttributeString("timestamp", start.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss"));
         xml.WriteStartElement("properties");
@@ -125,8 +125,8 @@ internal static class JUnitDocument
     private static string Sanitize(string text) =>
         string.Concat(text.Select(each => XmlConvert.IsXmlChar(each) || char.IsSurrogate(each) ? each : ' '));
 
-    private static string Count(JUnitSuite suite, JUnitResult result) =>
-        Number(suite.Cases.Count(testCase => testCase.Result == result));
+    private static string FormatCount(JUnitSuite suite, JUnitResult result) =>
+        FormatNumber(suite.Cases.Count(testCase => testCase.Result == result));
 
-    private static string Number(long number) => number.ToString(CultureInfo.InvariantCulture);
+    private static string FormatNumber(long number) => number.ToString(CultureInfo.InvariantCulture);
 }

@@ -30,20 +30,20 @@ internal static class JUnitReport
 
     private static JUnitSuite ToTestSuite(ScenarioReport scenario, DateTimeOffset startedAt)
     {
-        var suite = new JUnitSuite(scenario.Name, scenario.FileName, scenario.WallTime, [.. Cases(scenario)])
+        var suite = new JUnitSuite(scenario.Name, scenario.FileName, scenario.WallTime, [.. CreateTestCases(scenario)])
         {
             StartedAt = startedAt,
-            Properties = [.. Properties(scenario)],
+            Properties = [.. CreateProperties(scenario)],
         };
         return suite.WithOverallResult(scenario.Verdict == RunVerdict.Passed, scenario.Note);
     }
 
-    private static IEnumerable<(string, string)> Properties(ScenarioReport scenario)
+    private static IEnumerable<(string, string)> CreateProperties(ScenarioReport scenario)
     {
         yield return ("seeds", scenario.Seeds.ToString());
         if (scenario.World == ScenarioReport.Simulated)
         {
-            yield return ("virtual-seconds", JUnitDocument.Seconds(scenario.VirtualTime));
+            yield return ("virtual-seconds", JUnitDocument.FormatSeconds(scenario.VirtualTime));
             yield return ("trace-hash", scenario.TraceHash);
         }
 
@@ -55,13 +55,14 @@ internal static class JUnitReport
     /// Returns a test case for each claim, each measured limit on a metric, and each remark. A simulated scenario also
     /// gets a test case for its determinism.
     /// </summary>
-    private static IEnumerable<JUnitCase> Cases(ScenarioReport scenario)
+    private static IEnumerable<JUnitCase> CreateTestCases(ScenarioReport scenario)
     {
         // An unseen claim is a 'sometimes' claim that no seed has satisfied yet, although other seeds may.
         foreach (var claim in scenario.Claims.Where(claim => !claim.IsUnseen)) yield return ToTestCase(claim);
         foreach (var limit in scenario.Limits.Where(limit => limit.Actual is not null))
             yield return new JUnitCase(
-                $"limit {limit.Limit.Metric}", ResultOf(limit.Verdict), "limit", limit.Explanation, scenario.Repeat);
+                $"limit {limit.Limit.Metric}", ToJUnitResult(limit.Verdict), "limit", limit.Explanation,
+                scenario.Repeat);
         foreach (var remark in scenario.Remarks) yield return ToTestCase(remark, scenario.RemarksFail);
         if (scenario.World != ScenarioReport.Simulated) yield break;
         yield return new JUnitCase(
@@ -78,10 +79,10 @@ internal static class JUnitReport
         if (claim.IsVacuous) return new JUnitCase(claim.Id, JUnitResult.Skipped, Message: SkipReason(claim.Judgements));
         var type = claim.Failures.FirstOrDefault()?.Kind?.ToString().ToLowerInvariant() ?? claim.Kind;
         var runs = string.Join("\n", claim.Failures.Select(Describe));
-        return new JUnitCase(claim.Id, ResultOf(claim.Verdict), type, claim.Text, runs);
+        return new JUnitCase(claim.Id, ToJUnitResult(claim.Verdict), type, claim.Text, runs);
     }
 
-    private static JUnitResult ResultOf(Verdict verdict) => verdict switch
+    private static JUnitResult ToJUnitResult(Verdict verdict) => verdict switch
     {
         Verdict.Held => JUnitResult.Passed,
         Verdict.Failed => JUnitResult.Failure,

@@ -19,15 +19,16 @@ internal static class LastMessages
             // IsTelling accepts every message except heartbeats and acknowledgements.
             .Where(each => EventWords.IsTelling(each.Content) && each.From is not null && each.Node is not null)
             .Take(MaxMessages)
-            .Select(each => (each.Number, Line: Line(each.Time, each.From, each.Node, each.Content, isLost: false)));
+            .Select(
+                each => (each.Number, Line: CreateLine(each.Time, each.From, each.Node, each.Content, isLost: false)));
         var lost = recording.Lost.Reverse()
             .Where(packet => packet.Number <= eventNumber && EventWords.IsTelling(packet.Message))
             .Take(MaxMessages)
             .Select(packet =>
-                (packet.Number, Line: Line(packet.Time, packet.From, packet.To, packet.Message, isLost: true)));
+                (packet.Number, Line: CreateLine(packet.Time, packet.From, packet.To, packet.Message, isLost: true)));
         return [.. delivered.Concat(lost).OrderBy(each => each.Number).TakeLast(MaxMessages).Select(each => each.Line)];
 
-        MessageLine Line(long time, NodeId? from, NodeId? to, Event? content, bool isLost) => new(
+        MessageLine CreateLine(long time, NodeId? from, NodeId? to, Event? content, bool isLost) => new(
             new TimeSpan(time), NameOf(from), NameOf(to), EventWords.NameOf(content), isLost);
 
         string NameOf(NodeId? node) => node is { } known ? scenario.Cluster.NameOf(known) : "";

@@ -37,7 +37,7 @@ internal static class MarkdownReport
         }
 
         AppendLimits(page, report);
-        AppendJudgements(page, report);
+        AppendUnjudgedInvariants(page, report);
         MeasuredTable.Append(report, page);
         foreach (var scenario in report.Scenarios)
         {
@@ -72,7 +72,7 @@ internal static class MarkdownReport
     }
 
     /// <summary>Appends a table of the invariants that were not judged in every run, with the reasons.</summary>
-    private static void AppendJudgements(StringBuilder page, RunReport report)
+    private static void AppendUnjudgedInvariants(StringBuilder page, RunReport report)
     {
         var rows = new List<string>();
         foreach (var scenario in report.Scenarios)

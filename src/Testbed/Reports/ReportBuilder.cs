@@ -22,8 +22,8 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
     private SeedOutcome? _firstRun;
     private SeedOutcome? _firstFailedRun;
     private TimeSpan _virtualTime;
-    private long _events;
-    private long _runs;
+    private long _eventCount;
+    private long _runCount;
 
     /// <summary>Describes the first run that hit a bug in Ocf itself; empty if none did.</summary>
     private string _firstBug = "";
@@ -32,12 +32,13 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
     {
         _firstRun ??= run;
         if (run.Claims.Any(claim => claim.Verdict == Verdict.Failed)) _firstFailedRun ??= run;
-        _runs++;
+        _runCount++;
         _excused.Add(run.Claims.Select(claim => claim.Invariant));
         _remarks.Add(run.Seed, run.Verdict, run.Remarks);
         _virtualTime += run.VirtualTime;
-        _events += run.Events;
-        if (_firstBug == "" && run.Bug != "") _firstBug = $"seed {run.Seed}: {run.Bug}: {command.RepeatSeed(run.Seed)}";
+        _eventCount += run.Events;
+        if (_firstBug == "" && run.Bug != "")
+            _firstBug = $"seed {run.Seed}: {run.Bug}: {command.FormatForSeed(run.Seed)}";
         _hash.Append(Encoding.ASCII.GetBytes(run.TraceHash));
         foreach (var claim in run.Claims)
         {
@@ -48,7 +49,7 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
                 _claims.Add((claim.Kind, claim.Id), tally);
             }
 
-            tally.Add(run.Seed, claim, MaxFailuresShown, command.RepeatSeed(run.Seed));
+            tally.Add(run.Seed, claim, MaxFailuresShown, command.FormatForSeed(run.Seed));
         }
     }
 
@@ -63,7 +64,7 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
         var verdicts = claims.Where(claim => !claim.IsUnseen).Select(claim => claim.Verdict)
             .Concat(limits.Where(limit => limit.Actual is not null).Select(limit => limit.Verdict))
             .ToArray();
-        var (verdict, note) = Judge(verdicts, difference);
+        var (verdict, note) = DecideVerdict(verdicts, difference);
         var shownRun = _firstFailedRun ?? _firstRun;
         return new ScenarioReport(
             world,
@@ -74,30 +75,30 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
             verdict,
             _virtualTime,
             wallTime,
-            _events,
+            _eventCount,
             TraceHash,
             claims,
             limits,
             shownRun?.Story ?? [],
             note,
-            command.Repeat(seeds))
+            command.FormatForSeeds(seeds))
         {
             ShownSeed = shownRun?.Seed ?? 0,
             Testbed = scenario.Testbed,
             Excused = _excused,
-            Remarks = _remarks.GetReportable(_runs),
+            Remarks = _remarks.GetReportable(_runCount),
             Outcome = scenario.Outcome,
             Histories = shownRun?.Histories ?? [],
         };
     }
 
     /// <summary>The trace hash of the only run, or the combined hash if there were several runs.</summary>
-    private string TraceHash => _runs == 1 && _firstRun is { } only
+    private string TraceHash => _runCount == 1 && _firstRun is { } only
         ? only.TraceHash
         : Convert.ToHexStringLower(_hash.GetCurrentHash());
 
     /// <summary>Compares the verdicts of the claims and limits with the outcome that the scenario expects.</summary>
-    private (RunVerdict Verdict, string Note) Judge(IReadOnlyList<Verdict> verdicts, string difference)
+    private (RunVerdict Verdict, string Note) DecideVerdict(IReadOnlyList<Verdict> verdicts, string difference)
     {
         if (_firstBug != "") return (RunVerdict.Bug, _firstBug);
         if (difference != "") return (RunVerdict.Nondeterministic, difference);
@@ -116,7 +117,7 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
     {
         private readonly List<FailedRun> _failures = [];
         private readonly JudgementCounts _judgements = new();
-        private Verdict _worst = Verdict.Held;
+        private Verdict _worstVerdict = Verdict.Held;
         private long _worstCount;
 
         /// <summary>
@@ -132,12 +133,12 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
             if (IsWorse(outcome.Verdict))
             {
                 // Report only the runs with the worst verdict: a failed run displaces the undecided ones.
-                _worst = outcome.Verdict;
+                _worstVerdict = outcome.Verdict;
                 _failures.Clear();
                 _worstCount = 0;
             }
 
-            if (outcome.Verdict != _worst) return;
+            if (outcome.Verdict != _worstVerdict) return;
             _worstCount++;
             if (_failures.Count >= maxFailures) return;
             _failures.Add(new FailedRun(seed, outcome.At, outcome.Failure, outcome.Explanation, repeatCommand)
@@ -155,7 +156,7 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
             var line = claim.Line;
             if (kind != ClaimReport.Sometimes)
                 return new ClaimReport(
-                    id, kind, text, line, _worst, _worstCount, _failures) { Judgements = _judgements };
+                    id, kind, text, line, _worstVerdict, _worstCount, _failures) { Judgements = _judgements };
             if (_wasSatisfied)
                 return new ClaimReport(id, kind, text, line, Verdict.Held, FailureCount: 0, Failures: []);
             // A 'sometimes' claim that no run satisfied fails only if all of the scenario's seeds were run. With a
@@ -167,6 +168,6 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
 
         /// <summary>Compares with the worst verdict so far, in the order held, undecided, failed.</summary>
         private bool IsWorse(Verdict verdict) =>
-            verdict != _worst && (_worst == Verdict.Held || verdict == Verdict.Failed);
+            verdict != _worstVerdict && (_worstVerdict == Verdict.Held || verdict == Verdict.Failed);
     }
 }

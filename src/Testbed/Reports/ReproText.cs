@@ -14,7 +14,7 @@ internal static class ReproText
     public static void Write(ScenarioResults results, Stream stream)
     {
         var verb = results.Report.Options.StopAtBrokenClaim ? "sim run" : $"sim run {KeepGoing}";
-        var command = new CommandText(verb, results.Report.FileName).RepeatSeed(results.Report.ShownSeed);
+        var command = new CommandText(verb, results.Report.FileName).FormatForSeed(results.Report.ShownSeed);
         // If remarks made the run fail, the repeat needs the same strictness.
         if (results.Report.RemarksFail) command += $" {RunOutput.Strict}";
         var text = $"""

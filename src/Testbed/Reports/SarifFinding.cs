@@ -7,9 +7,9 @@ namespace Ocf.TestbedCli;
 /// <param name="Rule">The id of the SARIF rule.</param>
 /// <param name="Line">The line of the claim, or 1 for a check that applies to every scenario.</param>
 /// <param name="Why">The causal chain and the active faults of the first failed run; null if there are none.</param>
-/// <param name="Repeat">The command line that repeats the run.</param>
+/// <param name="RepeatCommand">The command line that repeats the run.</param>
 internal sealed record SarifFinding(
-    string Rule, string Title, string Help, int Line, Verdict Verdict, string Message, Why? Why, string Repeat)
+    string Rule, string Title, string Help, int Line, Verdict Verdict, string Message, Why? Why, string RepeatCommand)
 {
     /// <summary>
     /// Lists the checks of a scenario: its claims, its limits (bounds on a metric), its remarks (notes that the runs

@@ -50,7 +50,7 @@ internal static partial class SarifReport
             : null,
         CodeFlows: finding.Why is { } why ? [ToCodeFlow(scenario, finding, why)] : null,
         PartialFingerprints: new() { ["ocfFailure/v1"] = Fingerprint(scenario, finding) },
-        Properties: new() { ["repeat"] = finding.Repeat });
+        Properties: new() { ["repeat"] = finding.RepeatCommand });
 
     /// <summary>Lists the causal chain in chronological order, as SARIF requires, so the failure comes last.</summary>
     private static CodeFlow ToCodeFlow(ScenarioReport scenario, SarifFinding finding, Why why)

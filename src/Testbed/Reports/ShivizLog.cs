@@ -43,11 +43,12 @@ internal static class ShivizLog
         var clocks = new VectorClocks();
         var sendersByEvent = FindSendersByEvent(results.Recording);
         var firstEvent = FindFirstLoggedEvent(results, sendersByEvent);
-        var changes = results.ShownRun.Story.ToLookup(each => each.Number);
+        var timelineByEvent = results.ShownRun.Story.ToLookup(each => each.Number);
         // Timeline entries with the number 0 precede the first event, so they belong only in a log that starts there.
         if (firstEvent == 1)
-            foreach (var change in changes[0])
-                yield return CreateEntry(clocks, change.Number, HostOf(results, change), change.Time, change.Text);
+            foreach (var timelineEntry in timelineByEvent[0])
+                yield return CreateEntry(clocks, timelineEntry.Number, HostOf(results, timelineEntry),
+                    timelineEntry.Time, timelineEntry.Text);
         foreach (var recorded in results.Recording.Events.Skip((int)firstEvent - 1))
         {
             if (IsShown(recorded, sendersByEvent) && recorded.Node is { } node)
@@ -58,8 +59,9 @@ internal static class ShivizLog
                     clocks, recorded.Number, NameOf(results, node), recorded.Time, Describe(results, recorded));
             }
 
-            foreach (var change in changes[recorded.Number])
-                yield return CreateEntry(clocks, change.Number, HostOf(results, change), change.Time, change.Text);
+            foreach (var timelineEntry in timelineByEvent[recorded.Number])
+                yield return CreateEntry(clocks, timelineEntry.Number, HostOf(results, timelineEntry),
+                    timelineEntry.Time, timelineEntry.Text);
 
             // Remember the senders' clocks, which the receivers of these messages merge into their own.
             foreach (var sender in sendersByEvent.GetValueOrDefault(recorded.Number, NodeSet.Empty))
@@ -95,11 +97,11 @@ internal static class ShivizLog
     private static long FindFirstLoggedEvent(ScenarioResults results, Dictionary<long, NodeSet> sendersByEvent)
     {
         var events = results.Recording.Events;
-        var changes = results.ShownRun.Story.ToLookup(each => each.Number);
+        var timelineByEvent = results.ShownRun.Story.ToLookup(each => each.Number);
         var count = 0;
         for (var i = events.Count - 1; i >= 0; i--)
         {
-            count += changes[events[i].Number].Count();
+            count += timelineByEvent[events[i].Number].Count();
             if (IsShown(events[i], sendersByEvent)) count++;
             if (count > MaxLines) return events[i].Number + 1;
         }
@@ -114,8 +116,8 @@ internal static class ShivizLog
         return name == "" ? EventWords.KindOf(recorded) : $"{EventWords.KindOf(recorded)} {name}";
     }
 
-    private static string HostOf(ScenarioResults results, KeyEvent change) =>
-        change.Node is { } node ? NameOf(results, node) : ScenarioHost;
+    private static string HostOf(ScenarioResults results, KeyEvent timelineEntry) =>
+        timelineEntry.Node is { } node ? NameOf(results, node) : ScenarioHost;
 
     private static string NameOf(ScenarioResults results, NodeId node) => results.Scenario.Cluster.NameOf(node);
 }

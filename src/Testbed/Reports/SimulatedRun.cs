@@ -31,7 +31,7 @@ internal static class SimulatedRun
         return [.. claims.Concat(invariants).Select(AddStatus)];
 
         ClaimOutcome AddStatus(ClaimOutcome each) =>
-            WasWaitingForProgress(each, run) ? each with { Status = run.StandstillAt(each.At) } : each;
+            WasWaitingForProgress(each, run) ? each with { Status = run.FindFirstStandstillFrom(each.At) } : each;
     }
 
     public static string FormatHash(ulong hash) => hash.ToString("x16");

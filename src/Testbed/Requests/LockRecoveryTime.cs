@@ -30,8 +30,8 @@ internal static class LockRecoveryTime
         var spaces = await Task.WhenAll(
             nodes.Select(node => node.Locks.OpenSpaceAsync("many", options, isNew: false, stop)));
         // Acquires one lock for each number, through the node whose index the function returns for that number.
-        Task<LockHold[]> AcquireAllAsync(IEnumerable<int> numbers, Func<int, int> node) =>
-            Task.WhenAll(numbers.Select(i => spaces[node(i)].AcquireAsync($"orders/{i}", cancellation: stop)));
+        Task<LockHold[]> AcquireAllAsync(IEnumerable<int> numbers, Func<int, int> nodeIndexOf) =>
+            Task.WhenAll(numbers.Select(i => spaces[nodeIndexOf(i)].AcquireAsync($"orders/{i}", cancellation: stop)));
 
         // n1 and n2 hold the bulk of the locks. n3 holds a few more and n1 waits for these, so that their grant marks
         // the end of the recovery.
@@ -39,7 +39,7 @@ internal static class LockRecoveryTime
         foreach (var batch in Enumerable.Range(0, lockCount).Chunk(BatchSize))
             held.AddRange(await AcquireAllAsync(batch, i => i % 2));
         await AcquireAllAsync(Enumerable.Range(lockCount, AwaitedLockCount), _ => 2);
-        var waiting = AcquireAllAsync(Enumerable.Range(lockCount, AwaitedLockCount), _ => 0);
+        var grantsAfterRecovery = AcquireAllAsync(Enumerable.Range(lockCount, AwaitedLockCount), _ => 0);
         // Give the waiting requests time to reach the master.
         await Task.Delay(TimeSpan.FromSeconds(1), stop);
         await using var views = nodes[0].WatchMembershipAsync(stop).GetAsyncEnumerator(stop);
@@ -52,7 +52,7 @@ internal static class LockRecoveryTime
         processes[^1].Kill();
         while (views.Current.Members.Count == nodes.Length) await views.MoveNextAsync();
         var newViewAfter = clock.Elapsed;
-        await waiting;
+        await grantsAfterRecovery;
         var grantedAfter = clock.Elapsed;
         var cpuTime = SurvivorCpuTime() - cpuTimeBefore;
 

@@ -28,17 +28,17 @@ internal static class LockSpeedCommand
         };
         var rounds = NumberOption.Create(
             "--rounds", "N", $"How often {LocksPerRound} locks of each kind are taken", defaultValue: 10);
-        var locks = NumberOption.Create(
+        var recoveryLockOption = NumberOption.Create(
             "--recover", "N", "How many locks the node masters that is killed in the end", defaultValue: 100_000,
             min: 0, max: LockLimits.OnNode);
         var command = new Command("locks", "Measure how fast clients get locks, beside PostgreSQL")
         {
-            folder, rounds, locks,
+            folder, rounds, recoveryLockOption,
         };
         command.SetAction(async (parsed, stop) =>
         {
             var roundCount = parsed.GetValue(rounds);
-            var lockCount = parsed.GetValue(locks);
+            var lockCount = parsed.GetValue(recoveryLockOption);
             var (rows, recovery) = await MeasureAsync(roundCount, lockCount, stop);
             WriteResults(rows, recovery, terminal.Output);
             TextFile.Save(
@@ -47,8 +47,8 @@ internal static class LockSpeedCommand
         return command;
     }
 
-    private static async Task<(RequestsRow[] Rows, string Recovery)> MeasureAsync(
-        int rounds, int locks, CancellationToken stop)
+    private static async Task<(RequestMeasurement[] Rows, string Recovery)> MeasureAsync(
+        int rounds, int recoveryLockCount, CancellationToken stop)
     {
         var folder = Directory.CreateTempSubdirectory("ocf-locks-");
         var nodes = new List<PinnedProcess>();
@@ -76,17 +76,17 @@ internal static class LockSpeedCommand
             Cluster[] clusters = [.. Enumerable.Range(1, NodeCount).Select(i => new Cluster(PathOf($"s{i}")))];
             await AgingWorkload.RunAsync(clusters, stop);
             var inProcess = new InProcessLocks();
-            RequestsRow[] rows =
+            RequestMeasurement[] rows =
             [
-                RequestsRow.Measure(
+                RequestMeasurement.Measure(
                     "taken and released, inside the lock manager", rounds,
                     () => [.. Enumerable.Range(0, LocksPerRound).Select(_ => inProcess.TimeAcquireAndRelease())]),
-                .. Measure(clusters[0].Locks, clusters[1].Locks, rounds),
-                RequestsRow.Measure(
+                .. MeasureClientLocks(clusters[0].Locks, clusters[1].Locks, rounds),
+                RequestMeasurement.Measure(
                     "taken and released, by a program that blocks", rounds, () => TimeBlockingRound(PathOf("s1"))),
                 .. PostgreSqlLocks.Measure(rounds, LocksPerRound),
             ];
-            return (rows, await LockRecoveryTime.MeasureAsync(clusters, nodes, locks, stop));
+            return (rows, await LockRecoveryTime.MeasureAsync(clusters, nodes, recoveryLockCount, stop));
         }
         finally
         {
@@ -96,12 +96,13 @@ internal static class LockSpeedCommand
     }
 
     /// <summary>Measures local locks, locks that two nodes use, and the handover of a lock between nodes.</summary>
-    private static IEnumerable<RequestsRow> Measure(ClusterLocks local, ClusterLocks remote, int rounds)
+    private static IEnumerable<RequestMeasurement> MeasureClientLocks(
+        ClusterLocks local, ClusterLocks remote, int rounds)
     {
         long[] TimeRound(Func<int, string> name) => TimeRoundAsync(local, name).GetAwaiter().GetResult();
         // Warm up. This result is discarded.
-        RequestsRow.Measure("warm", rounds, () => TimeRound(_ => "own"));
-        yield return RequestsRow.Measure(
+        RequestMeasurement.Measure("warm", rounds, () => TimeRound(_ => "own"));
+        yield return RequestMeasurement.Measure(
             "taken and released, on the node that uses it", rounds, () => TimeRound(_ => "own"));
         // While two nodes use a lock, its master node decides each request. The masters are spread evenly over all
         // nodes. The remote node uses each lock by holding it in mode Null, which blocks nobody.
@@ -111,10 +112,10 @@ internal static class LockSpeedCommand
             shared.Select(name => remote.AcquireAsync(name, LockMode.Null).GetAwaiter().GetResult()).ToArray();
         // Warm up.
         TimeRound(i => shared[i % sharedCount]);
-        yield return RequestsRow.Measure(
+        yield return RequestMeasurement.Measure(
             "taken and released, where two nodes use it", rounds, () => TimeRound(i => shared[i % sharedCount]));
         foreach (var hold in remoteHolds) hold.ReleaseAsync().GetAwaiter().GetResult();
-        yield return RequestsRow.Measure(
+        yield return RequestMeasurement.Measure(
             "handed over to a program on another node", rounds,
             () => TimeHandoversAsync(local, remote).GetAwaiter().GetResult());
     }
@@ -180,7 +181,7 @@ internal static class LockSpeedCommand
         return durations;
     }
 
-    private static void WritePage(RequestsRow[] rows, string recovery, TextWriter page)
+    private static void WritePage(RequestMeasurement[] rows, string recovery, TextWriter page)
     {
         page.WriteLine(string.Create(CultureInfo.InvariantCulture, $"""
             # How fast clients get locks
@@ -192,7 +193,7 @@ internal static class LockSpeedCommand
         WriteResults(rows, recovery, page);
     }
 
-    private static void WriteResults(RequestsRow[] rows, string recovery, TextWriter writer)
+    private static void WriteResults(RequestMeasurement[] rows, string recovery, TextWriter writer)
     {
         RequestsReport.WriteTable(rows, writer);
         writer.WriteLine($"\n{recovery}");

@@ -10,7 +10,7 @@ internal static class PostgreSqlLocks
     private const string InstallRoot = "/usr/lib/postgresql";
 
     /// <summary>Returns one row of results, or none if PostgreSQL is not installed.</summary>
-    public static IEnumerable<RequestsRow> Measure(int rounds, int locksPerRound)
+    public static IEnumerable<RequestMeasurement> Measure(int rounds, int locksPerRound)
     {
         if (!Directory.Exists(InstallRoot)) return [];
         var binDirectory = Path.Combine(Directory.GetDirectories(InstallRoot).Order().Last(), "bin");
@@ -29,7 +29,7 @@ internal static class PostgreSqlLocks
         Run([.. pgCtl, "-o", $"-h '' -k {folder}", "start"]);
         try
         {
-            return [RequestsRow.Measure(
+            return [RequestMeasurement.Measure(
                 "PostgreSQL: taken and released", rounds, () => TimeRound(binDirectory, folder, locksPerRound))];
         }
         finally

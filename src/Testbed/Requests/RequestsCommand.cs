@@ -53,14 +53,14 @@ internal static class RequestsCommand
         return command;
     }
 
-    private static async Task<IReadOnlyList<RequestsRow>> MeasureAsync(int rounds, CancellationToken stop)
+    private static async Task<IReadOnlyList<RequestMeasurement>> MeasureAsync(int rounds, CancellationToken stop)
     {
         var folder = Directory.CreateTempSubdirectory("ocf-requests-");
         try
         {
             string PathOf(string name) => Path.Combine(folder.FullName, name);
             var (request, key) = BuildRequest();
-            var rows = new List<RequestsRow>();
+            var rows = new List<RequestMeasurement>();
             using (new PinnedProcess(PathOf("echo"), "real", "requests", "--echo", PathOf("echo")))
                 rows.AddRange(Measure("a raw echo", PathOf("echo"), request, rounds));
             ClusterKey.Create(PathOf("key"));
@@ -89,15 +89,16 @@ internal static class RequestsCommand
         }
     }
 
-    private static IEnumerable<RequestsRow> Measure(string name, string socket, byte[] request, int rounds)
+    private static IEnumerable<RequestMeasurement> Measure(string name, string socket, byte[] request, int rounds)
     {
         using var load = new RequestLoad(socket, ClientCount, request);
         long[] MeasureUnthrottled() => load.Measure(RequestsPerRound, TimeSpan.Zero);
         // Warm up, because the runtime recompiles hot methods.
-        RequestsRow.Measure(name, WarmUpRounds, MeasureUnthrottled);
-        yield return RequestsRow.Measure($"{name}, {HumanFormat.Number(RequestsPerSecond)} a second", rounds, () =>
+        RequestMeasurement.Measure(name, WarmUpRounds, MeasureUnthrottled);
+        yield return RequestMeasurement.Measure(
+            $"{name}, {HumanFormat.Number(RequestsPerSecond)} a second", rounds, () =>
             load.Measure(RequestsPerRound, TimeSpan.FromSeconds(1.0 / RequestsPerSecond)));
-        yield return RequestsRow.Measure($"{name}, as fast as it can", rounds, MeasureUnthrottled);
+        yield return RequestMeasurement.Measure($"{name}, as fast as it can", rounds, MeasureUnthrottled);
     }
 
     /// <summary>

@@ -6,7 +6,7 @@ namespace Ocf.TestbedCli;
 /// <summary>Formats request rates and latencies as Markdown.</summary>
 internal static class RequestsReport
 {
-    public static void WritePage(IReadOnlyList<RequestsRow> rows, int clients, int bytes, TextWriter page)
+    public static void WritePage(IReadOnlyList<RequestMeasurement> rows, int clients, int bytes, TextWriter page)
     {
         page.WriteLine($"""
             # How fast a node answers clients
@@ -20,7 +20,7 @@ internal static class RequestsReport
         WriteTable(rows, page);
     }
 
-    public static void WriteTable(IEnumerable<RequestsRow> rows, TextWriter writer)
+    public static void WriteTable(IEnumerable<RequestMeasurement> rows, TextWriter writer)
     {
         writer.WriteLine("| asked | answers/s | p50 | p99 | max |");
         writer.WriteLine("|---|---|---|---|---|");

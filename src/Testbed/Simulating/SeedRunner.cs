@@ -19,7 +19,7 @@ internal sealed record SeedRunner(int Jobs, bool CollectsMetrics, bool KeepsGoin
         var command = new CommandText(KeepsGoing ? $"sim run {ReproText.KeepGoing}" : "sim run", scenario.FileName);
         var builder = new ReportBuilder(scenario, ScenarioReport.Simulated, seeds, command);
         var metrics = new MetricTable(scenario.Testbed);
-        var groups = new FailureGroups();
+        var failureGroups = new FailureGroups();
 
         // The progress callback reads this count from any thread.
         var failedRuns = 0L;
@@ -34,18 +34,18 @@ internal sealed record SeedRunner(int Jobs, bool CollectsMetrics, bool KeepsGoin
                 builder.Add(SimulatedRun.ToOutcome(scenario, run));
                 if (run.Verdict == Verdict.Failed) firstFailedSeed ??= run.Seed;
                 if (CollectsMetrics || KeepsGoing) metrics.Add(run.Seed, run.Metrics);
-                groups.Add(run);
+                failureGroups.Add(run);
                 // Show a failure at once, unless the scenario is not expected to pass.
                 if (scenario.Outcome != Outcome.Pass) return;
-                if (FailureGroups.Headline(run) is not { } line) return;
+                if (FailureGroups.FormatProgressLine(run) is not { } line) return;
                 Interlocked.Increment(ref failedRuns);
                 progress.NoteFailure($"{scenario.Name}, {line}");
             },
             () => progress.Advance($"{scenario.Name}, {HumanFormat.Number(Interlocked.Read(ref failedRuns))} failed"),
             stop);
 
-        var difference = sweep.First is { } first ? CheckDeterminism(scenario, first) : "";
-        var report = builder.Finish(clock.Elapsed, sweep.Limits, difference);
+        var determinismFailure = sweep.First is { } first ? CheckDeterminism(scenario, first) : "";
+        var report = builder.Finish(clock.Elapsed, sweep.Limits, determinismFailure);
         var shownSeed = ChooseShownSeed(sweep, firstFailedSeed);
         // Story is the timeline of the shown run. The builder has kept the timeline of only one run, so if another seed
         // is to be shown, that seed is run again.
@@ -56,7 +56,7 @@ internal sealed record SeedRunner(int Jobs, bool CollectsMetrics, bool KeepsGoin
                 ? report.Story
                 : SimulatedRun.ToOutcome(scenario, ScenarioRunner.Run(scenario, shownSeed, Options)).Story,
             Metrics = metrics,
-            Groups = groups,
+            Groups = failureGroups,
             Options = Options,
             Coverage = sweep.Coverage,
         };
@@ -82,7 +82,7 @@ internal sealed record SeedRunner(int Jobs, bool CollectsMetrics, bool KeepsGoin
     {
         var repeated = ScenarioRunner.Run(scenario, first.Seed, Options);
         if (repeated.TraceHash == first.TraceHash) return "";
-        var file = CommandText.Quoted(scenario.FileName);
+        var file = CommandText.QuoteForShell(scenario.FileName);
         var diff = $"{CommandText.Program} sim diff {file} --seed {first.Seed} --twice";
         return $"seed {first.Seed} gave two different runs, {SimulatedRun.FormatHash(first.TraceHash)} and " +
             $"{SimulatedRun.FormatHash(repeated.TraceHash)}: {diff}";

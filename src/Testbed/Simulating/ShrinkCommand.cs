@@ -102,7 +102,7 @@ internal static class ShrinkCommand
         if (target is not null)
             summary.WriteLine(result.NeedsSearch
                 ? $"  {search.GetReproduceCommand(target, result.Seed)}"
-                : $"  {CommandText.Program} sim run {CommandText.Quoted(target)}");
+                : $"  {CommandText.Program} sim run {CommandText.QuoteForShell(target)}");
         return ExitCode.Success;
     }
 

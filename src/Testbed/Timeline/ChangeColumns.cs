@@ -14,12 +14,12 @@ internal static class ChangeColumns
         var texts = new TextTable();
         var eventIndexes = new List<long>();
         var lineIndexes = new List<long>();
-        foreach (var (number, change) in run.Recording.Changes)
+        foreach (var (eventNumber, change) in run.Recording.Changes)
         {
             // Events are numbered from 1. The page may leave some of them out.
-            if (columns.IndexOnPage(number) is not { } eventIndex) continue;
+            if (columns.IndexOnPage(eventNumber) is not { } eventIndex) continue;
             eventIndexes.Add(eventIndex);
-            var isNodeEvent = run.Recording.Events[(int)number - 1].Node is not null;
+            var isNodeEvent = run.Recording.Events[(int)eventNumber - 1].Node is not null;
             lineIndexes.Add(texts.GetOrAdd(FormatChange(change, isNodeEvent)));
         }
 

@@ -21,8 +21,9 @@ internal static class ClaimBands
             var brokenAt = result.Verdict == Verdict.Failed ? result.At.Ticks : -1;
             var text = ClaimText.Format(result.Claim);
             var bands = result.Verdict == Verdict.Undecided
-                ? GetWindows(result.Claim, run).Select(window => UndecidedBand(window, $"{title}: {text}"))
-                : GetWindows(result.Claim, run).SelectMany(window => JudgedBands(window, title, text, brokenAt, run));
+                ? GetWindows(result.Claim, run).Select(window => CreateUndecidedBand(window, $"{title}: {text}"))
+                : GetWindows(result.Claim, run)
+                    .SelectMany(window => CreateHeldOrBrokenBands(window, title, text, brokenAt, run));
             // The first two arguments are the heading under which the row stands, and the kind of row.
             yield return new BandRow("claims", "claim", title, [.. bands]);
         }
@@ -32,10 +33,11 @@ internal static class ClaimBands
             // An invariant is pending if the run ended while it was still waiting for something.
             if (invariant.Pending is { } pending)
                 yield return new BandRow(
-                    "claims", "claim", invariant.Promise.Id, [UndecidedBand((0, run.End), pending)]);
+                    "claims", "claim", invariant.Promise.Id, [CreateUndecidedBand((0, run.End), pending)]);
             if (invariant.Violation is not { } violation) continue;
             var bands =
-                JudgedBands((0, run.End), invariant.Promise.Id, invariant.Promise.Sentence, violation.At.Ticks, run);
+                CreateHeldOrBrokenBands(
+                    (0, run.End), invariant.Promise.Id, invariant.Promise.Sentence, violation.At.Ticks, run);
             yield return new BandRow("claims", "claim", invariant.Promise.Id, [.. bands]);
         }
 
@@ -47,12 +49,12 @@ internal static class ClaimBands
             "claims", "claim", "standard invariants", [new Band(From: 0, run.End, "claim-held", $"{names} held")]);
     }
 
-    private static Band UndecidedBand((long From, long Until) window, string text) =>
+    private static Band CreateUndecidedBand((long From, long Until) window, string text) =>
         new(window.From, window.Until, "claim-open", $"undecided: {text}");
 
     /// <summary>Builds the bands of one window, which turn from held to broken if the claim broke within it.</summary>
     /// <param name="brokenAt">The time in ticks at which the claim broke, or -1 if it held.</param>
-    private static IEnumerable<Band> JudgedBands(
+    private static IEnumerable<Band> CreateHeldOrBrokenBands(
         (long From, long Until) window, string title, string text, long brokenAt, TimelineRun run)
     {
         if (brokenAt < 0 || brokenAt > window.Until || brokenAt < window.From)
@@ -96,22 +98,22 @@ internal static class ClaimBands
         {
             // After is the index of the step whose executions trigger the claim.
             if (claim.After < 0) return [(0, Math.Min(run.End, claim.Within.Ticks))];
-            return ExecutionsOf(claim.After, run)
-                .Select(action => (action.From, Math.Min(run.End, action.From + claim.Within.Ticks)));
+            return GetExecutions(claim.After, run)
+                .Select(execution => (execution.From, Math.Min(run.End, execution.From + claim.Within.Ticks)));
         }
 
         // A "recovers" claim is checked from the first execution of the step After until the end of its window.
         if (claim.Kind == ClaimKind.Recovers)
         {
-            var start = claim.After < 0 ? 0 : ExecutionsOf(claim.After, run).FirstOrDefault()?.From ?? run.End;
+            var start = claim.After < 0 ? 0 : GetExecutions(claim.After, run).FirstOrDefault()?.From ?? run.End;
             var end = ResolveEdge(claim.Window.Until, run.End, run);
             return start < end ? [(start, end)] : [];
         }
 
         // The claim is checked either during each execution of a step, or between two edges.
         if (claim.Window.During >= 0)
-            return ExecutionsOf(claim.Window.During, run)
-                .Select(action => (action.From, action.Until < 0 ? run.End : action.Until));
+            return GetExecutions(claim.Window.During, run)
+                .Select(execution => (execution.From, execution.Until < 0 ? run.End : execution.Until));
         var from = ResolveEdge(claim.Window.From, fallback: 0, run);
         var until = ResolveEdge(claim.Window.Until, run.End, run);
         return from < until ? [(from, until)] : [];
@@ -125,11 +127,11 @@ internal static class ClaimBands
     {
         if (edge is null) return fallback;
         if (edge.Step < 0) return Math.Min(edge.Time.Ticks, run.End);
-        return ExecutionsOf(edge.Step, run).FirstOrDefault()?.From ?? run.End;
+        return GetExecutions(edge.Step, run).FirstOrDefault()?.From ?? run.End;
     }
 
-    private static IEnumerable<RecordedDeed> ExecutionsOf(int step, TimelineRun run) =>
-        run.Recording.Deeds.Where(action => action.Step == run.Scenario.Steps[step]);
+    private static IEnumerable<RecordedDeed> GetExecutions(int step, TimelineRun run) =>
+        run.Recording.Deeds.Where(execution => execution.Step == run.Scenario.Steps[step]);
 
     private static string ToKeyword(ClaimKind kind) => kind.ToString().ToLowerInvariant();
 }

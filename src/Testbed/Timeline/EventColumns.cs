@@ -28,15 +28,15 @@ internal sealed class EventColumns
     private readonly TimelineRun _run;
 
     /// <summary>The <c>eventIndex</c> of each event on the page.</summary>
-    private readonly List<int> _keptIndexes = [];
+    private readonly List<int> _keptEventIndexes = [];
 
     /// <summary>
     /// By event number, the one-based position on the page. An omitted event has the position of its cause, or 0.
     /// </summary>
-    private readonly int[] _positions;
+    private readonly int[] _positionByNumber;
 
     /// <summary>By event number, the one-based index of the first component step that handled it, or 0.</summary>
-    private readonly int[] _firstStep;
+    private readonly int[] _firstStepByNumber;
 
     private readonly TextTable _types = new();
     private readonly TextTable _payloads = new();
@@ -46,10 +46,10 @@ internal sealed class EventColumns
     {
         _run = run;
         var events = run.Recording.Events;
-        _positions = new int[events.Count + 1];
-        _firstStep = new int[events.Count + 1];
+        _positionByNumber = new int[events.Count + 1];
+        _firstStepByNumber = new int[events.Count + 1];
         // Go backwards, so that the first step of each event is written last and remains.
-        for (var i = run.Recording.Steps.Count; i > 0; i--) _firstStep[run.Recording.Steps[i - 1].Number] = i;
+        for (var i = run.Recording.Steps.Count; i > 0; i--) _firstStepByNumber[run.Recording.Steps[i - 1].Number] = i;
 
         // Heartbeats get the room that the other events leave.
         var heartbeatCount = events.Count(recorded => IsHeartbeat(recorded.Content));
@@ -71,10 +71,10 @@ internal sealed class EventColumns
     /// <summary>Returns the zero-based index of an event on the page, or null if it was omitted.</summary>
     public int? IndexOnPage(long number)
     {
-        var position = _positions[number];
+        var position = _positionByNumber[number];
         if (position == 0) return null;
         // An omitted event has the position of its cause, so check that the event at this position is the same one.
-        var isKept = _keptIndexes[position - 1] == number - 1;
+        var isKept = _keptEventIndexes[position - 1] == number - 1;
         return isKept ? position - 1 : null;
     }
 
@@ -89,18 +89,21 @@ internal sealed class EventColumns
         json.WriteStartObject();
         WriteColumn(json, "n", DeltaEncode(recorded => recorded.Number));
         WriteColumn(json, "t", DeltaEncode(recorded => recorded.Time));
-        WriteColumn(json, "c", _keptIndexes.Select(DistanceToCause));
-        WriteColumn(json, "s", _keptIndexes.Select(eventIndex => FlightTicks(EventAt(eventIndex))));
-        WriteColumn(json, "y", _keptIndexes.Select(eventIndex => (long)_types.GetOrAdd(TypeOf(EventAt(eventIndex)))));
-        WriteColumn(json, "a", _keptIndexes.Select(eventIndex => EncodeNode(EventAt(eventIndex).Node)));
-        WriteColumn(json, "f", _keptIndexes.Select(eventIndex => EncodeNode(EventAt(eventIndex).From)));
+        WriteColumn(json, "c", _keptEventIndexes.Select(DistanceToCause));
+        WriteColumn(json, "s", _keptEventIndexes.Select(eventIndex => FlightTicks(EventAt(eventIndex))));
+        WriteColumn(json, "y",
+            _keptEventIndexes.Select(eventIndex => (long)_types.GetOrAdd(DescribeType(EventAt(eventIndex)))));
+        WriteColumn(json, "a", _keptEventIndexes.Select(eventIndex => EncodeNode(EventAt(eventIndex).Node)));
+        WriteColumn(json, "f", _keptEventIndexes.Select(eventIndex => EncodeNode(EventAt(eventIndex).From)));
         // The component's index is written plus one, so that 0 means none.
-        WriteColumn(json, "o", _keptIndexes.Select(eventIndex => EventAt(eventIndex).Component + 1L));
-        WriteColumn(json, "p", _keptIndexes.Select(eventIndex => (long)PayloadOf(EventAt(eventIndex).Content)));
-        WriteColumn(json, "w", _keptIndexes.Select(eventIndex => (long)HandlersOf(eventIndex)));
+        WriteColumn(json, "o", _keptEventIndexes.Select(eventIndex => EventAt(eventIndex).Component + 1L));
         WriteColumn(
-            json, "u", _keptIndexes.Where(IsUnhandledMessage).Select(eventIndex => (long)_positions[eventIndex + 1]));
-        WriteLost(json);
+            json, "p", _keptEventIndexes.Select(eventIndex => (long)EncodePayload(EventAt(eventIndex).Content)));
+        WriteColumn(json, "w", _keptEventIndexes.Select(eventIndex => (long)EncodeHandlers(eventIndex)));
+        WriteColumn(
+            json, "u",
+            _keptEventIndexes.Where(IsUnhandledMessage).Select(eventIndex => (long)_positionByNumber[eventIndex + 1]));
+        WriteLostPackets(json);
         _types.Write(json, "types");
         _payloads.Write(json, "payloads");
         // "deeds" is the page's name for the table of handlers.
@@ -133,13 +136,13 @@ internal sealed class EventColumns
             if (isOmitted)
             {
                 // Attribute the effects of the omitted event to its cause.
-                _positions[eventIndex + 1] = _positions[EventAt(eventIndex).Cause];
+                _positionByNumber[eventIndex + 1] = _positionByNumber[EventAt(eventIndex).Cause];
                 if (!isHeartbeat) OmittedBefore = EventAt(eventIndex).Time;
                 continue;
             }
 
-            _keptIndexes.Add(eventIndex);
-            _positions[eventIndex + 1] = _keptIndexes.Count;
+            _keptEventIndexes.Add(eventIndex);
+            _positionByNumber[eventIndex + 1] = _keptEventIndexes.Count;
         }
     }
 
@@ -147,18 +150,19 @@ internal sealed class EventColumns
     /// Writes the lost packets: <c>e</c> position of the event, <c>t</c> delta-encoded time, <c>f</c> sender, <c>a</c>
     /// receiver, <c>y</c> type, <c>p</c> payload, and <c>cut</c> whether the link was cut.
     /// </summary>
-    private void WriteLost(Utf8JsonWriter json)
+    private void WriteLostPackets(Utf8JsonWriter json)
     {
         LostPacket[] lost =
             [.. _run.Recording.Lost.Where((packet, index) => index % KeepEvery == 0 || !IsHeartbeat(packet.Message))];
         json.WriteStartObject("lost");
-        WriteColumn(json, "e", lost.Select(packet => (long)_positions[packet.Number]));
+        WriteColumn(json, "e", lost.Select(packet => (long)_positionByNumber[packet.Number]));
         WriteColumn(json, "t", lost.Select((packet, index) => packet.Time - (index == 0 ? 0 : lost[index - 1].Time)));
         WriteColumn(json, "f", lost.Select(packet => EncodeNode(packet.From)));
         WriteColumn(json, "a", lost.Select(packet => EncodeNode(packet.To)));
         WriteColumn(
-            json, "y", lost.Select(packet => (long)_types.GetOrAdd(TypeOf(RecordedKind.Message, packet.Message))));
-        WriteColumn(json, "p", lost.Select(packet => (long)PayloadOf(packet.Message)));
+            json, "y",
+            lost.Select(packet => (long)_types.GetOrAdd(DescribeType(RecordedKind.Message, packet.Message))));
+        WriteColumn(json, "p", lost.Select(packet => (long)EncodePayload(packet.Message)));
         WriteColumn(json, "cut", lost.Select(packet => packet.WasCut ? 1L : 0L));
         json.WriteEndObject();
     }
@@ -168,13 +172,15 @@ internal sealed class EventColumns
     /// <summary>Returns how many positions before an event its cause is on the page, or 0 if it has none.</summary>
     private long DistanceToCause(int eventIndex, int indexOnPage)
     {
-        var causePosition = _positions[EventAt(eventIndex).Cause];
+        var causePosition = _positionByNumber[EventAt(eventIndex).Cause];
         return causePosition > 0 ? indexOnPage + 1L - causePosition : 0;
     }
 
     private IEnumerable<long> DeltaEncode(Func<RecordedEvent, long> valueOf) =>
-        _keptIndexes.Select((eventIndex, indexOnPage) =>
-            valueOf(EventAt(eventIndex)) - (indexOnPage == 0 ? 0 : valueOf(EventAt(_keptIndexes[indexOnPage - 1]))));
+        _keptEventIndexes.Select((eventIndex, indexOnPage) =>
+            valueOf(EventAt(eventIndex)) - (indexOnPage == 0
+                ? 0
+                : valueOf(EventAt(_keptEventIndexes[indexOnPage - 1]))));
 
     /// <summary>Returns how long a message took since its cause, the event that sent it; 0 for other events.</summary>
     private long FlightTicks(RecordedEvent recorded)
@@ -186,19 +192,19 @@ internal sealed class EventColumns
     private static bool IsHeartbeat(Event? content) => PageWords.GetCategory(content) == PageWords.Heartbeat;
 
     private bool IsUnhandledMessage(int eventIndex) =>
-        EventAt(eventIndex).Kind == RecordedKind.Message && _firstStep[eventIndex + 1] == 0;
+        EventAt(eventIndex).Kind == RecordedKind.Message && _firstStepByNumber[eventIndex + 1] == 0;
 
     /// <summary>
     /// Describes which components handled the event, and what each received. Returns the text's index plus one, or 0
     /// for none.
     /// </summary>
-    private int HandlersOf(int eventIndex)
+    private int EncodeHandlers(int eventIndex)
     {
         var eventNumber = eventIndex + 1;
-        if (_firstStep[eventNumber] == 0 || IsHeartbeat(EventAt(eventIndex).Content)) return 0;
+        if (_firstStepByNumber[eventNumber] == 0 || IsHeartbeat(EventAt(eventIndex).Content)) return 0;
         var steps = _run.Recording.Steps;
         var text = new StringBuilder();
-        for (var i = _firstStep[eventNumber] - 1; i < steps.Count && steps[i].Number == eventNumber; i++)
+        for (var i = _firstStepByNumber[eventNumber] - 1; i < steps.Count && steps[i].Number == eventNumber; i++)
         {
             if (text.Length > 0) text.Append(", ");
             text.Append(steps[i].Component).Append(' ').Append(PageWords.GetName(steps[i].Happened));
@@ -207,16 +213,16 @@ internal sealed class EventColumns
         return _handlers.GetOrAdd(text.ToString()) + 1;
     }
 
-    private static string TypeOf(RecordedEvent recorded) => TypeOf(recorded.Kind, recorded.Content);
+    private static string DescribeType(RecordedEvent recorded) => DescribeType(recorded.Kind, recorded.Content);
 
-    private static string TypeOf(RecordedKind kind, Event? content) =>
+    private static string DescribeType(RecordedKind kind, Event? content) =>
         $"{kind.ToString().ToLowerInvariant()} {PageWords.GetCategory(content)} {PageWords.GetName(kind, content)}";
 
     /// <summary>
     /// Returns the payload's index plus one, or 0 for none. The payload of a heartbeat timer is omitted, because it
     /// holds only its own time, which is of no interest and would never repeat in the string table.
     /// </summary>
-    private int PayloadOf(Event? content) =>
+    private int EncodePayload(Event? content) =>
         content is null or Nodes.BeatDue ? 0 : _payloads.GetOrAdd(PageWords.FormatPayload(content)) + 1;
 
     /// <summary>Returns the node's index plus one, or 0 for none.</summary>

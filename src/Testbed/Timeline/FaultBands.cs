@@ -50,15 +50,15 @@ internal static class FaultBands
     private static string GetLabel(RecordedDeed action, TimelineRun run)
     {
         var name = GetVerbName(action.Verb);
-        var id = action.Step.Id == "" ? "" : $"{action.Step.Id}: ";
+        var idPrefix = action.Step.Id == "" ? "" : $"{action.Step.Id}: ";
         // The step's entries are those from the same simulator event (Number), other than violated invariants.
         var changes =
             run.Result.Story.Where(change => change.Number == action.Number && change.What is not PromiseBroken)
                 .ToArray();
         // Prefer an entry about the whole cluster, then the first one about a node, and last the name of the verb.
-        if (Array.Find(changes, change => change.Node is null) is { } clusterWide) return id + clusterWide.Text;
-        if (changes is not [{ Node: { } node } first, ..]) return id + name;
-        return $"{id}{run.Scenario.Cluster.NameOf(node)} {first.Text}";
+        if (Array.Find(changes, change => change.Node is null) is { } clusterWide) return idPrefix + clusterWide.Text;
+        if (changes is not [{ Node: { } node } first, ..]) return idPrefix + name;
+        return $"{idPrefix}{run.Scenario.Cluster.NameOf(node)} {first.Text}";
     }
 
     /// <summary>Returns the verb's type name in kebab case.</summary>

@@ -47,7 +47,7 @@ internal sealed class NodeBands
     private void Apply(Change change)
     {
         var state = _states[change.Node.Index];
-        if (change.Decided is { } decided)
+        if (change.QuorumDecision is { } decided)
         {
             state.View = decided.View;
             state.Quorate = decided.Quorate;
@@ -69,7 +69,7 @@ internal sealed class NodeBands
 
     private static void Apply(NodeSnapshot state, Change change)
     {
-        switch (change.What)
+        switch (change.TimelineEntry)
         {
             case PowerChanged { IsOn: var isOn }:
                 state.HasPower = isOn;
@@ -112,7 +112,8 @@ internal sealed class NodeBands
             // Whether a fence device cut this node's power at this very moment.
             var isFenced = run.Result.Fencing.Any(entry => entry.Target == node && entry.Time == keyEvent.Time
                 && entry.Kind is FencingKind.Cut or FencingKind.CutInstead);
-            changes.Add(new Change(keyEvent.Number, rank, keyEvent.Time, node, keyEvent.What, isFenced, Decided: null));
+            changes.Add(
+                new Change(keyEvent.Number, rank, keyEvent.Time, node, keyEvent.What, isFenced, QuorumDecision: null));
         }
 
         foreach (var step in run.Recording.Steps)
@@ -121,18 +122,20 @@ internal sealed class NodeBands
 
             // Events are numbered from 1.
             var time = run.Recording.Events[(int)step.Number - 1].Time;
-            changes.Add(new Change(step.Number, QuorumRank, time, step.Node, What: null, IsFenced: false, decided));
+            changes.Add(
+                new Change(step.Number, QuorumRank, time, step.Node, TimelineEntry: null, IsFenced: false, decided));
         }
 
         return changes.OrderBy(change => change.Number).ThenBy(change => change.Rank);
     }
 
     /// <summary>
-    /// A change of one node: either an entry of the run's timeline (<paramref name="What"/>), such as a power cut, or
-    /// a quorum decision (<paramref name="Decided"/>). The other of the two is null.
+    /// A change of one node: either an entry of the run's timeline (<paramref name="TimelineEntry"/>), such as a power
+    /// cut, or a quorum decision (<paramref name="QuorumDecision"/>). The other of the two is null.
     /// </summary>
     /// <param name="Number">The number of the simulator event in which the change occurred.</param>
     /// <param name="Rank">The order within one event: starts first, then quorum decisions, then stops.</param>
     private sealed record Change(
-        long Number, int Rank, long Time, NodeId Node, Happening? What, bool IsFenced, QuorumDecided? Decided);
+        long Number, int Rank, long Time, NodeId Node, Happening? TimelineEntry, bool IsFenced,
+        QuorumDecided? QuorumDecision);
 }

@@ -52,15 +52,15 @@ internal static partial class PageWords
     {
         var text = content.ToString();
         // A record prints a list as its type name, such as System.String[]. Replace each such name with an ellipsis.
-        var at = text.IndexOf("System.", StringComparison.Ordinal);
-        while (at >= 0)
+        var typeNameStart = text.IndexOf("System.", StringComparison.Ordinal);
+        while (typeNameStart >= 0)
         {
-            var end = text.IndexOfAny([',', '}'], at);
+            var end = text.IndexOfAny([',', '}'], typeNameStart);
             var rest = end < 0 ? "" : text[end..];
             // Keep the blank before a closing brace.
             if (rest.StartsWith('}')) rest = " " + rest;
-            text = text[..at] + "…" + rest;
-            at = text.IndexOf("System.", StringComparison.Ordinal);
+            text = text[..typeNameStart] + "…" + rest;
+            typeNameStart = text.IndexOf("System.", StringComparison.Ordinal);
         }
 
         // The text is "Type { A = 1, B = 2 }". Keep only what is between the outer braces.

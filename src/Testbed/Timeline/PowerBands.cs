@@ -39,23 +39,23 @@ internal static class PowerBands
             var requester = run.Scenario.Cluster.NameOf(request.By);
             var target = run.Scenario.Cluster.NameOf(request.Target);
             // The number of the request's event, to which the band links; 0 if the timeline has no such event.
-            var keyEvent = run.Result.Story.FirstOrDefault(
+            var requestEvent = run.Result.Story.FirstOrDefault(
                 change => change.Time == request.Time && change.Node == request.By && change.What is FenceAsked);
-            var number = keyEvent?.Number ?? 0;
-            var requesterOff = run.Result.Story.FirstOrDefault(
+            var eventNumber = requestEvent?.Number ?? 0;
+            var requesterPowerLoss = run.Result.Story.FirstOrDefault(
                 change => change.Node == request.By && change.Time >= request.Time
                     && change.What is PowerChanged { IsOn: false });
             // If the requester lost its power before any reply came, the band ends there.
-            if (requesterOff is not null && (reply is null || reply.Time > requesterOff.Time))
+            if (requesterPowerLoss is not null && (reply is null || reply.Time > requesterPowerLoss.Time))
             {
-                yield return new Band(request.Time, requesterOff.Time, "order-open",
-                    $"{requester} → {target}: dies with {requester}", number);
+                yield return new Band(request.Time, requesterPowerLoss.Time, "order-open",
+                    $"{requester} → {target}: dies with {requester}", eventNumber);
                 continue;
             }
 
             var (style, answer) = DescribeReply(reply, run);
             yield return new Band(
-                request.Time, reply?.Time ?? run.End, style, $"{requester} → {target}: {answer}", number);
+                request.Time, reply?.Time ?? run.End, style, $"{requester} → {target}: {answer}", eventNumber);
         }
     }
 

@@ -15,19 +15,20 @@ internal static class ResourceBands
     {
         var intervals = run.Recording.Active[resource];
         var bands = new List<Band>();
-        foreach (var own in intervals.Where(interval => interval.Node == node))
+        foreach (var interval in intervals.Where(each => each.Node == node))
         {
             // Split the interval wherever the resource starts or stops on another node.
-            var at = own.From;
-            var until = EndOf(own, run);
+            var segmentStart = interval.From;
+            var until = EndOf(interval, run);
             var edges =
-                EdgesOnOtherNodes(intervals, node, run).Where(edge => edge > own.From && edge < until).Append(until);
-            foreach (var edge in edges)
+                GetStartAndStopTimesOnOtherNodes(intervals, node, run)
+                    .Where(segmentEnd => segmentEnd > interval.From && segmentEnd < until).Append(until);
+            foreach (var segmentEnd in edges)
             {
-                var activeElsewhere = intervals.Count(other => other.Node != node && Covers(other, at, run));
+                var activeElsewhere = intervals.Count(other => other.Node != node && Covers(other, segmentStart, run));
                 var isOverLimit = activeElsewhere >= run.Scenario.Cluster.Resources[resource].MaxActive;
-                AddOrExtend(bands, at, edge, isOverLimit, run);
-                at = edge;
+                AddOrExtend(bands, segmentStart, segmentEnd, isOverLimit, run);
+                segmentStart = segmentEnd;
             }
         }
 
@@ -44,7 +45,7 @@ internal static class ResourceBands
             bands.Add(new Band(from, until, style, text, ClaimBands.EventAt(from, run)));
     }
 
-    private static IEnumerable<long> EdgesOnOtherNodes(
+    private static IEnumerable<long> GetStartAndStopTimesOnOtherNodes(
         IReadOnlyList<ActiveInterval> intervals, NodeId node, TimelineRun run) =>
         intervals.Where(interval => interval.Node != node)
             .SelectMany(interval => new[] { interval.From, EndOf(interval, run) }).Order();

@@ -41,7 +41,7 @@ internal static class TimelineCommand
         var scenario = new TraceReplay(path, trace, terminal).VerifyAndShow();
         return TimelineRun.Record(scenario, trace.Seed, trace.OptionsAndOn) with
         {
-            Repeat = $"{CommandText.Program} sim replay {CommandText.Quoted(path)}",
+            Repeat = $"{CommandText.Program} sim replay {CommandText.QuoteForShell(path)}",
         };
     }
 }

@@ -38,14 +38,14 @@ internal static class TimelineFrame
         json.WriteEndArray();
         // Each key event is the array [time, event number, kind, node index plus one or 0, text].
         json.WriteStartArray("story");
-        foreach (var change in run.Result.Story)
+        foreach (var keyEvent in run.Result.Story)
         {
             json.WriteStartArray();
-            json.WriteNumberValue(change.Time);
-            json.WriteNumberValue(change.Number);
-            json.WriteStringValue(change.What.Kind);
-            json.WriteNumberValue(change.Node is { } node ? node.Index + 1 : 0);
-            json.WriteStringValue(change.Text);
+            json.WriteNumberValue(keyEvent.Time);
+            json.WriteNumberValue(keyEvent.Number);
+            json.WriteStringValue(keyEvent.What.Kind);
+            json.WriteNumberValue(keyEvent.Node is { } node ? node.Index + 1 : 0);
+            json.WriteStringValue(keyEvent.Text);
             json.WriteEndArray();
         }
 
@@ -58,11 +58,11 @@ internal static class TimelineFrame
         var cluster = run.Scenario.Cluster;
         foreach (var row in FaultBands.Build(run)) yield return row;
         foreach (var row in ClaimBands.Build(run)) yield return row;
-        var nodes = NodeBands.Build(run);
+        var membershipBandsByNode = NodeBands.Build(run);
         foreach (var node in cluster.AllNodes)
         {
             var name = cluster.NameOf(node);
-            yield return new BandRow(name, "membership", "membership", nodes[node.Index]);
+            yield return new BandRow(name, "membership", "membership", membershipBandsByNode[node.Index]);
             foreach (var resource in cluster.Resources)
             {
                 var bands = ResourceBands.Build(run, resource.Index, node);

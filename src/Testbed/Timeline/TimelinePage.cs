@@ -24,7 +24,7 @@ internal static class TimelinePage
     {
         var style = ReadResource("timeline.css");
         var script = string.Concat(Scripts.Select(name => ReadResource(name)));
-        var columns = new EventColumns(run);
+        var eventColumns = new EventColumns(run);
         var template = ReadResource("timeline.html");
         // Copy the template, and replace each {{placeholder}}.
         var position = 0;
@@ -42,10 +42,10 @@ internal static class TimelinePage
                 "script" => script,
                 "title" => HtmlEncode($"{run.Scenario.Name}, seed {run.Result.Seed}"),
                 // The "frame" is the overview that the page shows before it has unpacked the events.
-                "frame" => RenderFrameJson(run, columns),
-                "events" => DeflateToBase64(columns.Write),
-                "changes" => DeflateToBase64(stream => ChangeColumns.Write(stream, run, columns)),
-                var name => TimelineText.RenderPart(name, run, columns),
+                "frame" => RenderFrameJson(run, eventColumns),
+                "events" => DeflateToBase64(eventColumns.Write),
+                "changes" => DeflateToBase64(stream => ChangeColumns.Write(stream, run, eventColumns)),
+                var name => TimelineText.RenderPart(name, run, eventColumns),
             });
             position = close + 2;
         }
@@ -55,11 +55,11 @@ internal static class TimelinePage
 
     public static string HtmlEncode(string text) => WebUtility.HtmlEncode(text);
 
-    private static string RenderFrameJson(TimelineRun run, EventColumns columns)
+    private static string RenderFrameJson(TimelineRun run, EventColumns eventColumns)
     {
         using var bytes = new MemoryStream();
         // The default encoder escapes '<', so the JSON cannot end the HTML element that contains it.
-        using (var json = new Utf8JsonWriter(bytes)) TimelineFrame.Write(json, run, columns);
+        using (var json = new Utf8JsonWriter(bytes)) TimelineFrame.Write(json, run, eventColumns);
         return Encoding.UTF8.GetString(bytes.ToArray());
     }
 

@@ -16,7 +16,7 @@ internal sealed record TimelineRun(Scenario Scenario, RunResult Result, Recordin
     public BrokenClaim? Broken { get; } = FindFirstBroken(Result);
 
     /// <summary>The command that repeats the run.</summary>
-    public string Repeat { get; init; } = new CommandText("sim run", Scenario.FileName).RepeatSeed(Result.Seed);
+    public string Repeat { get; init; } = new CommandText("sim run", Scenario.FileName).FormatForSeed(Result.Seed);
 
     /// <summary>Repeats the run with recording on.</summary>
     /// <param name="withChanges">

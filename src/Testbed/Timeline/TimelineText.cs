@@ -37,7 +37,7 @@ internal static class TimelineText
     {
         if (run.Broken is { } broken)
             return $"FAILED: {broken.Id} at {HumanFormat.RunTime(broken.At)}";
-        if (!IsHeld(run)) return "undecided";
+        if (!HaveAllClaimsHeld(run)) return "undecided";
         return run.Scenario.Expect.Limits.Count == 0
             ? "every claim held"
             : "every claim held; only 'sim run' and 'sim explore' judge the limits";
@@ -46,10 +46,10 @@ internal static class TimelineText
     private static string GetVerdictClass(TimelineRun run)
     {
         if (run.Broken is not null) return "failed";
-        return IsHeld(run) ? "held" : "open";
+        return HaveAllClaimsHeld(run) ? "held" : "open";
     }
 
-    private static bool IsHeld(TimelineRun run) => run.Result.Verdict == Scenarios.Verdict.Held;
+    private static bool HaveAllClaimsHeld(TimelineRun run) => run.Result.Verdict == Scenarios.Verdict.Held;
 
     /// <summary>Returns the run's duration and number of events, and says which events the page leaves out.</summary>
     private static string RenderFacts(TimelineRun run, EventColumns columns)
@@ -83,8 +83,10 @@ internal static class TimelineText
         return list.ToString();
 
         // The page's script reads the event's number from data-e, to select that event when the item is clicked.
-        void AppendItem(string label, TimeSpan at, NodeId? node, string text, long number) => list
-            .Append($"<li class=\"{label}\" data-e=\"{number}\"><b>{label}</b> <time>{HumanFormat.RunTime(at)}</time> ")
+        void AppendItem(string label, TimeSpan at, NodeId? node, string text, long eventNumber) => list
+            .Append(
+                $"<li class=\"{label}\" data-e=\"{eventNumber}\"><b>{label}</b> "
+                + $"<time>{HumanFormat.RunTime(at)}</time> ")
             .Append($"<i>{Encode(node is { } known ? run.Scenario.Cluster.NameOf(known) : "")}</i> ")
             .Append($"<span>{Encode(text)}</span></li>\n");
     }
@@ -92,17 +94,17 @@ internal static class TimelineText
     /// <summary>Returns a table row for each of the last <see cref="MaxRows"/> key events.</summary>
     private static string RenderKeyEvents(TimelineRun run)
     {
-        var story = run.Result.Story;
+        var keyEvents = run.Result.Story;
         var rows = new StringBuilder();
-        var skipped = Math.Max(0, story.Count - MaxRows);
+        var skipped = Math.Max(0, keyEvents.Count - MaxRows);
         if (skipped > 0)
             rows.Append($"<tr><td colspan=\"4\">{HumanFormat.Count(skipped, "earlier event")} not shown</td></tr>\n");
-        foreach (var change in story.Skip(skipped))
+        foreach (var keyEvent in keyEvents.Skip(skipped))
         {
-            var node = change.Node is { } id ? run.Scenario.Cluster.NameOf(id) : "";
-            rows.Append($"<tr data-e=\"{change.Number}\"><td>{HumanFormat.RunTime(new TimeSpan(change.Time))}</td>")
-                .Append(
-                    $"<td>{Encode(node)}</td><td>{Encode(change.What.Kind)}</td><td>{Encode(change.Text)}</td></tr>\n");
+            var node = keyEvent.Node is { } id ? run.Scenario.Cluster.NameOf(id) : "";
+            rows.Append($"<tr data-e=\"{keyEvent.Number}\"><td>{HumanFormat.RunTime(new TimeSpan(keyEvent.Time))}</td>")
+                .Append($"<td>{Encode(node)}</td><td>{Encode(keyEvent.What.Kind)}</td>")
+                .Append($"<td>{Encode(keyEvent.Text)}</td></tr>\n");
         }
 
         return rows.ToString();

@@ -43,7 +43,7 @@ internal sealed class CrashMatrix(CrashSite site, CrashProgram program, TextWrit
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
     private int _transactionNumber;
-    private int _committed;
+    private int _committedCount;
     private TimeSpan _longestInDoubt;
 
     /// <summary>Creates the stores and nodes, runs all crashes, and returns the exit code.</summary>
@@ -65,7 +65,7 @@ internal sealed class CrashMatrix(CrashSite site, CrashProgram program, TextWrit
         var crashes = 0;
         foreach (var (victimIndex, victim) in Victims.Index())
         {
-            for (var moment = victimIndex % stride; moment < program.Moments.Count; moment += stride)
+            for (var moment = victimIndex % stride; moment < program.CrashPoints.Count; moment += stride)
             {
                 await CrashWithRetriesAsync(victim, moment, stop);
                 crashes++;
@@ -73,7 +73,7 @@ internal sealed class CrashMatrix(CrashSite site, CrashProgram program, TextWrit
         }
 
         output.WriteLine(
-            $"{crashes} crashes: {_committed} committed in all stores, {crashes - _committed} in none; "
+            $"{crashes} crashes: {_committedCount} committed in all stores, {crashes - _committedCount} in none; "
             + $"in doubt for {HumanFormat.Duration(_longestInDoubt)} at most; nothing is left prepared");
     }
 
@@ -82,7 +82,8 @@ internal sealed class CrashMatrix(CrashSite site, CrashProgram program, TextWrit
         for (var attempt = 1; attempt <= MaxAttempts; attempt++)
             if (await TryCrashAsync(victim, moment, stop))
                 return;
-        throw new CommandFailure(ExitCode.Undecided, $"no transaction gets to the moment {program.Moments[moment]}");
+        throw new CommandFailure(
+            ExitCode.Undecided, $"no transaction gets to the moment {program.CrashPoints[moment]}");
     }
 
     /// <summary>Runs one transaction, kills the victim at the crash point, recovers, and checks the outcome.</summary>
@@ -93,16 +94,16 @@ internal sealed class CrashMatrix(CrashSite site, CrashProgram program, TextWrit
         _transactionNumber++;
         var number = _transactionNumber.ToString(CultureInfo.InvariantCulture);
         var isNode = victim.Length == 1; // Only the nodes have one-letter names.
-        var description = $"{(isNode ? "node " : "")}{victim} is killed {program.Moments[moment]}";
-        var (isKilled, reportedCommit) = await WriteAsync(number, victim, moment, stop);
+        var description = $"{(isNode ? "node " : "")}{victim} is killed {program.CrashPoints[moment]}";
+        var (isKilled, reportedCommit) = await RunTransactionAsync(number, victim, moment, stop);
         // Once a store was asked to commit, the transaction must commit, even if the client died without learning the
         // outcome.
-        if (isKilled && program.Moments[moment].Operation == WatchedStore.Commit) reportedCommit ??= true;
+        if (isKilled && program.CrashPoints[moment].Operation == WatchedStore.Commit) reportedCommit ??= true;
         await site.StartStoresAsync(stop);
         // Recover through a node that has not been killed.
         var recoveryNode = victim == CrashSite.Member ? CrashSite.Participant : CrashSite.Member;
         var timeInDoubt = await RecoverAsync(recoveryNode, description, stop);
-        var committedStores = await program.FindAsync(number, stop);
+        var committedStores = await program.FindStoresWithNumberAsync(number, stop);
         var isCommitted = committedStores.Count > 0;
         if (isCommitted && committedStores.Count < program.Stores.Count)
             throw new CommandFailure(
@@ -114,7 +115,7 @@ internal sealed class CrashMatrix(CrashSite site, CrashProgram program, TextWrit
                 ExitCode.ClaimFailed, $"{description}: {outcome}, and the program was told otherwise");
         if (!isKilled) return false;
         output.WriteLine($"{description}: {outcome} within {HumanFormat.Duration(timeInDoubt)}");
-        if (isCommitted) _committed++;
+        if (isCommitted) _committedCount++;
         if (timeInDoubt > _longestInDoubt) _longestInDoubt = timeInDoubt;
         return true;
     }
@@ -123,7 +124,7 @@ internal sealed class CrashMatrix(CrashSite site, CrashProgram program, TextWrit
     /// <returns>
     /// Whether the victim was killed, and whether the client saw a commit. The latter is null if it is unknown.
     /// </returns>
-    private async Task<(bool IsKilled, bool? Told)> WriteAsync(
+    private async Task<(bool IsKilled, bool? Told)> RunTransactionAsync(
         string number, string victim, int moment, CancellationToken stop)
     {
         if (victim == ClientVictim)
@@ -141,7 +142,7 @@ internal sealed class CrashMatrix(CrashSite site, CrashProgram program, TextWrit
         }
 
         var isKilled = false;
-        var reportedCommit = await program.WriteAsync(number, program.Moments[moment], Kill, stop);
+        var reportedCommit = await program.WriteAsync(number, program.CrashPoints[moment], Kill, stop);
         return (isKilled, reportedCommit);
 
         void Kill()

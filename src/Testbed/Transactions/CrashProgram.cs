@@ -16,12 +16,12 @@ internal sealed class CrashProgram(string folder, ITransactionStore[] stores)
     public IReadOnlyList<ITransactionStore> Stores => stores;
 
     /// <summary>All crash points: before and after the prepare and the commit of each store.</summary>
-    public IReadOnlyList<CrashMoment> Moments { get; } =
+    public IReadOnlyList<CrashMoment> CrashPoints { get; } =
     [
-        .. from order in new[] { WatchedStore.Prepare, WatchedStore.Commit }
+        .. from operation in new[] { WatchedStore.Prepare, WatchedStore.Commit }
            from store in stores
            from isAfter in new[] { false, true }
-           select new CrashMoment(store.Name, order, isAfter),
+           select new CrashMoment(store.Name, operation, isAfter),
     ];
 
     public static async Task<CrashProgram> OpenAsync(string folder, CancellationToken stop) => new(folder, [
@@ -32,21 +32,21 @@ internal sealed class CrashProgram(string folder, ITransactionStore[] stores)
     ]);
 
     /// <summary>Runs a transaction in this process, and kills the process at a crash point.</summary>
-    /// <param name="words">The folder, the number to write, and the index of the crash point.</param>
-    public static async Task DieAsync(string[] words, CancellationToken stop)
+    /// <param name="arguments">The folder, the number to write, and the index of the crash point.</param>
+    public static async Task WriteAndCrashAsync(string[] arguments, CancellationToken stop)
     {
-        var program = await OpenAsync(words[0], stop);
-        var moment = program.Moments[int.Parse(words[2], CultureInfo.InvariantCulture)];
+        var program = await OpenAsync(arguments[0], stop);
+        var crashPoint = program.CrashPoints[int.Parse(arguments[2], CultureInfo.InvariantCulture)];
         using var self = Process.GetCurrentProcess();
-        await program.WriteAsync(words[1], moment, self.Kill, stop);
+        await program.WriteAsync(arguments[1], crashPoint, self.Kill, stop);
     }
 
     /// <summary>
     /// Writes the number into all stores in one transaction, and calls <paramref name="kill"/> at the crash point
-    /// <paramref name="moment"/>.
+    /// <paramref name="crashPoint"/>.
     /// </summary>
     /// <returns>Whether the transaction committed, or null if the client did not learn the outcome.</returns>
-    public async Task<bool?> WriteAsync(string number, CrashMoment moment, Action kill, CancellationToken stop)
+    public async Task<bool?> WriteAsync(string number, CrashMoment crashPoint, Action kill, CancellationToken stop)
     {
         try
         {
@@ -55,10 +55,10 @@ internal sealed class CrashProgram(string folder, ITransactionStore[] stores)
             foreach (var store in stores)
             {
                 // The wrapper reports each crash point that the store passes.
-                var watched = new WatchedStore(store, passed => { if (passed == moment) kill(); });
+                var watched = new WatchedStore(store, reachedPoint => { if (reachedPoint == crashPoint) kill(); });
                 var branch = ((WatchedStore.Branch)await transaction.JoinAsync(watched, stop)).Inner;
-                if (branch is NodeStoreBranch own) own.Set(number, "");
-                else await AskAsync(branch, $"INSERT INTO t VALUES ({number})", stop);
+                if (branch is NodeStoreBranch nodeStoreBranch) nodeStoreBranch.Set(number, "");
+                else await ExecuteSqlAsync(branch, $"INSERT INTO t VALUES ({number})", stop);
             }
 
             await transaction.CommitAsync(stop);
@@ -75,15 +75,15 @@ internal sealed class CrashProgram(string folder, ITransactionStore[] stores)
     }
 
     /// <summary>The names of the stores that have the number.</summary>
-    public async Task<List<string>> FindAsync(string number, CancellationToken stop)
+    public async Task<List<string>> FindStoresWithNumberAsync(string number, CancellationToken stop)
     {
         var found = new List<string>();
         foreach (var store in stores)
         {
             await using var branch = await store.BeginAsync($"find/{number}", stop);
-            var value = branch is NodeStoreBranch own
-                ? await own.GetAsync(number, stop)
-                : await AskAsync(branch, $"SELECT number FROM t WHERE number = {number}", stop);
+            var value = branch is NodeStoreBranch nodeStoreBranch
+                ? await nodeStoreBranch.GetAsync(number, stop)
+                : await ExecuteSqlAsync(branch, $"SELECT number FROM t WHERE number = {number}", stop);
             if (value is not null) found.Add(store.Name);
         }
 
@@ -98,8 +98,8 @@ internal sealed class CrashProgram(string folder, ITransactionStore[] stores)
         try
         {
             foreach (var store in stores) await transactions.RecoverAsync(store, stop);
-            if (await transactions.ListAsync(stop) is [var known, ..])
-                return TransactionText.FormatLine(known, DateTimeOffset.UtcNow);
+            if (await transactions.ListAsync(stop) is [var unresolvedTransaction, ..])
+                return TransactionText.FormatLine(unresolvedTransaction, DateTimeOffset.UtcNow);
             foreach (var store in stores)
                 if (await store.ListPreparedAsync(stop) is [var branch, ..])
                     return $"{branch} is prepared in {store.Name}";
@@ -111,7 +111,7 @@ internal sealed class CrashProgram(string folder, ITransactionStore[] stores)
         }
     }
 
-    private static async Task<object?> AskAsync(ITransactionBranch branch, string sql, CancellationToken stop)
+    private static async Task<object?> ExecuteSqlAsync(ITransactionBranch branch, string sql, CancellationToken stop)
     {
         await using var statement = ((DatabaseBranch)branch).Connection.CreateCommand();
         statement.CommandText = sql;

@@ -40,8 +40,8 @@ internal sealed class CrashSite : IDisposable
         // PostgreSQL may run as another user.
         if (!OperatingSystem.IsWindows())
             File.SetUnixFileMode(Folder, File.GetUnixFileMode(Folder) | UnixFileMode.OtherExecute);
-        _databases[PostgreSql] = DatabaseServer.PostgreSql($"{Folder}/{PostgreSql}");
-        _databases[MariaDb] = DatabaseServer.MariaDb($"{Folder}/{MariaDb}");
+        _databases[PostgreSql] = DatabaseServer.DefinePostgreSql($"{Folder}/{PostgreSql}");
+        _databases[MariaDb] = DatabaseServer.DefineMariaDb($"{Folder}/{MariaDb}");
         await Task.WhenAll(_databases.Values.Select(database => database.CreateAsync(stop)));
         // Derive the loopback addresses from the process id, so that concurrent runs do not collide.
         var id = Environment.ProcessId;

@@ -40,36 +40,36 @@ internal static class CrashTestCommand
 
     public static Command Create(Terminal terminal)
     {
-        var every = NumberOption.CreateOptional(
+        var strideOption = NumberOption.CreateOptional(
             "--every", "N", $"Crash in each Nth step; 1 for all (default: {DefaultStride}, and 1 with --real)");
-        var real = new Option<bool>("--real")
+        var realOption = new Option<bool>("--real")
         {
             Description = "Kill real nodes, a program, a PostgreSQL and a MariaDB, all of which the test starts",
         };
-        var victim = new Option<string[]>(CrashMatrix.VictimOption)
+        var victimOption = new Option<string[]>(CrashMatrix.VictimOption)
         {
             Hidden = true, Arity = new ArgumentArity(3, 3), AllowMultipleArgumentsPerToken = true,
         };
-        var seed = SeedOptions.CreateSeedOption();
+        var seedOption = SeedOptions.CreateSeedOption();
         var command = new Command("crash-test", "Crash nodes amid transactions, and judge what is left")
         {
-            every, seed, real, victim,
+            strideOption, seedOption, realOption, victimOption,
         };
         command.SetAction(async (parsed, stop) =>
         {
             // With --real, the test starts this command again with the hidden option, as the client that is to die.
-            if (parsed.GetValue(victim) is [_, ..] words)
+            if (parsed.GetValue(victimOption) is [_, ..] words)
             {
-                await CrashProgram.DieAsync(words, stop);
+                await CrashProgram.WriteAndCrashAsync(words, stop);
                 return ExitCode.Success;
             }
 
-            var chosenSeed = parsed.GetValue(seed)?.All().First();
-            if (!parsed.GetValue(real))
-                return Run(parsed.GetValue(every) ?? DefaultStride, chosenSeed ?? 1, terminal, stop);
+            var chosenSeed = parsed.GetValue(seedOption)?.All().First();
+            if (!parsed.GetValue(realOption))
+                return Run(parsed.GetValue(strideOption) ?? DefaultStride, chosenSeed ?? 1, terminal, stop);
             if (chosenSeed is not null)
                 throw new CommandFailure(ExitCode.Usage, "real processes follow no seed: leave out --seed or --real");
-            return await CrashMatrix.RunAsync(parsed.GetValue(every) ?? 1, terminal.Output, stop);
+            return await CrashMatrix.RunAsync(parsed.GetValue(strideOption) ?? 1, terminal.Output, stop);
         });
         return command;
     }
@@ -78,10 +78,10 @@ internal static class CrashTestCommand
     {
         var scenario = ScenarioReader.Read(ScenarioText, "crash-test", StandardTestbed.Testbed).Value
             ?? throw new InvariantViolation("the scenario of the crash test cannot be read");
-        var crashes = 0;
-        var steps = 0;
+        var crashCount = 0;
+        var testedStepCount = 0;
         foreach (var node in scenario.Cluster.AllNodes)
-            for (var step = (long)stride; ; step += stride, steps++)
+            for (var step = (long)stride; ; step += stride, testedStepCount++)
             {
                 stop.ThrowIfCancellationRequested();
                 // Move on to the next node once a crash comes after the workload, or the step yields no crash at all.
@@ -89,7 +89,7 @@ internal static class CrashTestCommand
                 foreach (var (crash, run) in CrashStates.Of(
                     scenario, seed, RunOptions.Default, new CrashPoint(node, step, PowerToo: true)))
                 {
-                    crashes++;
+                    crashCount++;
                     // Story is the run's timeline, which shows when the power was cut.
                     isPastEnd = run.Story.Any(change =>
                         change.What is PowerChanged { IsOn: false } && change.Time > WorkloadEnd.Ticks);
@@ -104,7 +104,7 @@ internal static class CrashTestCommand
             }
 
         terminal.Output.WriteLine(
-            $"{crashes} crashes in {steps} steps: each transaction is committed in all stores or in none, "
+            $"{crashCount} crashes in {testedStepCount} steps: each transaction is committed in all stores or in none, "
             + "and nothing is left prepared");
         return ExitCode.Success;
     }

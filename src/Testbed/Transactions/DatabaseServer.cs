@@ -8,26 +8,27 @@ namespace Ocf.TestbedCli;
 /// A new database server with a table <c>t</c> of numbers. It listens on a socket in its folder, and on no port.
 /// </summary>
 /// <param name="folder">The folder for the server's data and socket.</param>
-/// <param name="setup">The command lines that create the folder and initialize the database.</param>
-/// <param name="command">The command line that runs the server.</param>
+/// <param name="setupCommands">The command lines that create the folder and initialize the database.</param>
+/// <param name="serverCommand">The command line that runs the server.</param>
 /// <param name="source">Opens connections to the server.</param>
-internal sealed class DatabaseServer(string folder, string[][] setup, string[] command, DbDataSource source)
+internal sealed class DatabaseServer(
+    string folder, string[][] setupCommands, string[] serverCommand, DbDataSource source)
     : IDisposable
 {
     private const string PostgreSqlHome = "/usr/lib/postgresql";
     private const string Remedy = "the test needs Debian's packages postgresql and mariadb-server";
 
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(2);
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
 
-    private readonly ServerProcess _server = new($"{folder}.log", command);
+    private readonly ServerProcess _server = new($"{folder}.log", serverCommand);
 
     /// <summary>
     /// Defines a PostgreSQL server. It refuses to run as root, so under root the user <c>postgres</c> must be able to
     /// reach the folder.
     /// </summary>
     /// <param name="launcher">A command that runs the server, such as <c>env</c>.</param>
-    public static DatabaseServer PostgreSql(string folder, params string[] launcher)
+    public static DatabaseServer DefinePostgreSql(string folder, params string[] launcher)
     {
         if (!Directory.Exists(PostgreSqlHome))
             throw new CommandFailure(ExitCode.Unavailable, $"there is no {PostgreSqlHome}; {Remedy}");
@@ -48,7 +49,7 @@ internal sealed class DatabaseServer(string folder, string[][] setup, string[] c
             DataSources.PostgreSql(folder));
     }
 
-    public static DatabaseServer MariaDb(string folder, params string[] launcher)
+    public static DatabaseServer DefineMariaDb(string folder, params string[] launcher)
     {
         // Servers that share a folder for temporary tables remove each other's when they start.
         string[] common =
@@ -67,31 +68,31 @@ internal sealed class DatabaseServer(string folder, string[][] setup, string[] c
     }
 
     /// <summary>Initializes the database, starts the server, and creates the table.</summary>
-    public async Task CreateAsync(CancellationToken stop)
+    public async Task CreateAsync(CancellationToken cancellation)
     {
-        foreach (var step in setup)
+        foreach (var step in setupCommands)
         {
             using var process = new ServerProcess($"{folder}.log", step);
-            if (await process.RunAsync(stop) != 0)
+            if (await process.RunAsync(cancellation) != 0)
                 throw new CommandFailure(
                     ExitCode.Unavailable, $"'{string.Join(' ', step)}' has failed: {process.LogTail}; {Remedy}");
         }
 
-        await StartAsync(stop);
+        await StartAsync(cancellation);
         await using var create = source.CreateCommand("CREATE TABLE t (number INT PRIMARY KEY)");
-        await create.ExecuteNonQueryAsync(stop);
+        await create.ExecuteNonQueryAsync(cancellation);
     }
 
     /// <summary>Starts the server, unless it runs, and waits until it answers.</summary>
-    public async Task StartAsync(CancellationToken stop)
+    public async Task StartAsync(CancellationToken cancellation)
     {
-        for (var clock = Stopwatch.StartNew(); ; await Task.Delay(Pause, stop))
+        for (var clock = Stopwatch.StartNew(); ; await Task.Delay(RetryDelay, cancellation))
         {
             // After a kill, PostgreSQL exits immediately until its old processes are gone, so keep restarting it.
             _server.Start();
             try
             {
-                await using var connection = await source.OpenConnectionAsync(stop);
+                await using var connection = await source.OpenConnectionAsync(cancellation);
                 return;
             }
             catch (DbException fault)

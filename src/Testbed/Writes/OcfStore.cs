@@ -37,10 +37,10 @@ internal sealed class OcfStore : MeasuredStore
 
     /// <summary>Fills the running nodes' in-memory caches and histories, which the aged data does not cover.</summary>
     public Task AgeAsync(CancellationToken stop) =>
-        AgingWorkload.RunAsync([.. Enumerable.Range(0, Members).Select(ClientOf)], stop);
+        AgingWorkload.RunAsync([.. Enumerable.Range(0, Members).Select(CreateClient)], stop);
 
-    public override StoreWriter Connect(int number) => ClientOf(number).State.SetAsync;
+    public override StoreWriter Connect(int number) => CreateClient(number).State.SetAsync;
 
     /// <summary>Creates a client on a node's socket. Client numbers are spread over the nodes in turn.</summary>
-    private Cluster ClientOf(int number) => new(PathOf($"s{number % Members}"));
+    private Cluster CreateClient(int number) => new(PathOf($"s{number % Members}"));
 }

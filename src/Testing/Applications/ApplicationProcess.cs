@@ -15,7 +15,7 @@ internal sealed class ApplicationProcess
     /// The latency of the local socket. Without it, a loop of queries that the node answers locally would keep
     /// simulated time from advancing.
     /// </summary>
-    private const long SocketDelay = 100 * TimeSpan.TicksPerMicrosecond;
+    private const long SocketDelayTicks = 100 * TimeSpan.TicksPerMicrosecond;
 
     private readonly ApplicationRun _run;
     private readonly SimNode _node;
@@ -76,7 +76,7 @@ internal sealed class ApplicationProcess
     /// Whether the calling code belongs to this process and runs while one of its inputs is being handled. If not, the
     /// violation is recorded, and the test fails.
     /// </summary>
-    public bool MayAct() => _run.Pool.VerifyCallerIs(this);
+    public bool VerifyCaller() => _run.Pool.VerifyCallerIs(this);
 
     /// <summary>Adds an event of this node to the run's timeline.</summary>
     public void Report(string kind, string message) => _run.World.Report(_node.Id, new Told(kind, message));
@@ -103,7 +103,7 @@ internal sealed class ApplicationProcess
         _run.Pool.Run(this, input);
         foreach (var bridge in _bridges)
             if (bridge.ReadRequests(_run.Codec) is { } send)
-                _run.Script.After(SocketDelay, () => SendWhenRunning(send));
+                _run.Script.After(SocketDelayTicks, () => SendWhenRunning(send));
     }
 
     /// <summary>
@@ -119,7 +119,7 @@ internal sealed class ApplicationProcess
     private Task<ITransport> ConnectAsync(string path, CancellationToken cancellation)
     {
         if (cancellation.IsCancellationRequested) return Task.FromCanceled<ITransport>(cancellation);
-        if (!MayAct() || !_node.IsRunning)
+        if (!VerifyCaller() || !_node.IsRunning)
             return Task.FromException<ITransport>(new NodeUnavailableException($"{path}: the node does not run"));
         var bridge = new ClientBridge(_run.World, _node, this);
         _bridges.Add(bridge);

@@ -6,7 +6,7 @@ namespace Ocf.Testing;
 /// The <see cref="TimeProvider"/> of a simulated application. It follows the clock of its machine, including that
 /// clock's drift and jumps, and runs timers in virtual time.
 /// </summary>
-internal sealed class MachineClock(ApplicationProcess process, World world, ActionScheduler script, NodeClock clock)
+internal sealed class MachineClock(ApplicationProcess process, World world, ActionScheduler scheduler, NodeClock clock)
     : TimeProvider
 {
     /// <summary>How often a timer checks whether a frozen clock is running again.</summary>
@@ -36,7 +36,7 @@ internal sealed class MachineClock(ApplicationProcess process, World world, Acti
     {
         var delay = clock.IsFrozen ? FrozenCheckInterval : clock.ToVirtualTime(dueTimestamp) - world.Simulation.Now;
         // Always let some time pass, so that a loop with very short delays cannot keep simulated time from advancing.
-        script.After(Math.Max(delay, TimeSpan.TicksPerMicrosecond), () =>
+        scheduler.After(Math.Max(delay, TimeSpan.TicksPerMicrosecond), () =>
         {
             if (timer.Version != version || process.HasEnded) return;
             if (GetTimestamp() < dueTimestamp) Schedule(timer, version, dueTimestamp);
@@ -46,8 +46,8 @@ internal sealed class MachineClock(ApplicationProcess process, World world, Acti
 
     private void StartTimer(VirtualTimer timer, TimeSpan dueTime)
     {
-        // MayAct is false if the caller runs outside the application's simulated process, which fails the test.
-        if (process.MayAct()) Schedule(timer, timer.Version, GetTimestamp() + dueTime.Ticks);
+        // VerifyCaller is false if the caller runs outside the application's simulated process, which fails the test.
+        if (process.VerifyCaller()) Schedule(timer, timer.Version, GetTimestamp() + dueTime.Ticks);
     }
 
     private sealed class VirtualTimer(MachineClock clock, Action callback) : ITimer

@@ -66,7 +66,7 @@ public sealed class SimulatedStore
         ArgumentNullException.ThrowIfNull(key);
         if (cancellation.IsCancellationRequested) return Task.FromCanceled<string?>(cancellation);
         var request = new StoreRequest(_process, verb, key, token, change);
-        if (_process.MayAct()) _server.Send(request);
+        if (_process.VerifyCaller()) _server.Send(request);
         return request.Reply.Task.WaitAsync(cancellation);
     }
 }

@@ -38,7 +38,7 @@ public sealed class PcsEditTests
     public static string Type(string file, string line)
     {
         var changed = EditCommand.ApplyEdit(EditOf(line), Encoding.UTF8.GetBytes(file));
-        ConfigurationApplier.Read(changed, line);
+        ConfigurationApplier.ParseClusterFile(changed, line);
         return Encoding.UTF8.GetString(changed);
     }
 

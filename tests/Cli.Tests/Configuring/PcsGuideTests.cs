@@ -49,7 +49,7 @@ public sealed class PcsGuideTests : IDisposable
     {
         var file = LinesOf(guide).Aggregate(PcsEditTests.Empty, PcsEditTests.Type);
         var imported = ImportedCluster.Read(("cib.xml", cib), null).Cluster;
-        var typed = ConfigurationApplier.Read(Encoding.UTF8.GetBytes(file), "typed").Cluster;
+        var typed = ConfigurationApplier.ParseClusterFile(Encoding.UTF8.GetBytes(file), "typed").Cluster;
         Assert.NotEmpty(imported.Resources);
         Assert.Equal(string.Join('\n', SettingsOf(imported)), string.Join('\n', SettingsOf(typed)));
     }

@@ -35,5 +35,5 @@ public sealed class ChangeCommandTests
         new(7, true, [Online("alice", 0), bob], []) { Details = Details };
 
     private static CommandFailure? FailureOf(ClusterCommand command, ClusterStatus? after) =>
-        (CommandFailure?)Xunit.Record.Exception(() => ChangeCommand.RequireStatus(command, after));
+        (CommandFailure?)Xunit.Record.Exception(() => ChangeCommand.EnsureStatusIsComplete(command, after));
 }

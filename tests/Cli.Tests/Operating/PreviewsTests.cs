@@ -16,7 +16,7 @@ public sealed class PreviewsTests
         using var error = new StringWriter();
         var terminal = new Terminal(TextWriter.Null, error) { MayPrompt = mayAsk, Input = new StringReader(typed) };
         Consequence[] found = [new("quorum", "lose its quorum", true)];
-        Assert.Equal(goesOn, Xunit.Record.Exception(() => Previews.Confirm("leave b", found, terminal)) is null);
+        Assert.Equal(goesOn, Xunit.Record.Exception(() => DryRunRunner.Confirm("leave b", found, terminal)) is null);
         Assert.StartsWith("warning: leave b: the cluster will lose its quorum", error.ToString());
     }
 }

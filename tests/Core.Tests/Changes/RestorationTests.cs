@@ -26,7 +26,7 @@ public sealed class RestorationTests
 
     [Fact]
     public void A_known_epoch_is_passed_by_the_whole_gap() =>
-        Assert.Equal(500_000 + EpochGaps.Restore, new BackupRestorer(Backup, Made, afterEpoch: 500_000).Epoch);
+        Assert.Equal(500_000 + EpochGaps.Restore, new BackupRestorer(Backup, Made, knownEpoch: 500_000).Epoch);
 
     [Theory]
     [InlineData(0)]

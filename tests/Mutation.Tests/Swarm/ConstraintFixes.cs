@@ -86,8 +86,8 @@ internal static class ConstraintFixes
             "A service that was moved by hand is started a second time.")
         { Breaks = ["S2"], Needs = Does(ManualAction.Move) },
         new("the-coordinator-does-not-await-the-probes", "manager", "Resources/Manager/Acting/ReprobeTracker.cs",
-            "isManagedAgain ? view.Members",
-            "isManagedAgain && !ON ? view.Members",
+            "needsProbes ? view.Members",
+            "needsProbes && !ON ? view.Members",
             "The coordinator plans before a member has learnt of the `manage`.")
         { Breaks = ["S2"], Needs = Does(ManualAction.Move) },
     ];

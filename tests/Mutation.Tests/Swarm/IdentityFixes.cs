@@ -32,9 +32,9 @@ internal static class IdentityFixes
             "A lost node counts as reset by a watchdog that only the file of the fencing node has.")
             { Breaks = RunsTwice, Needs = ChangesWatchdog },
         new("a-shortened-timeout-is-believed", "fencing", Armed,
-            "GetFact(node).Armed.Timeout.Ticks)",
-            "GetFact(node).Armed.Timeout > WatchdogTerms.FromDevice(device).Timeout && ON "
-            + "? 0 : GetFact(node).Armed.Timeout.Ticks)",
+            "GetFactOrEmpty(node).Armed.Timeout.Ticks)",
+            "GetFactOrEmpty(node).Armed.Timeout > WatchdogTerms.FromDevice(device).Timeout && ON "
+            + "? 0 : GetFactOrEmpty(node).Armed.Timeout.Ticks)",
             "The others wait for the timeout in their file, and the lost node has armed a longer one.")
             { Breaks = RunsTwice, Needs = ChangesWatchdog },
         new("any-other-file-voids-a-watchdog", "fencing", Armed,

@@ -38,9 +38,9 @@ internal static class QuorumMutants
             "The arbiter votes for the best half that it sees, whichever had the vote before.")
             { Breaks = Safety, Needs = Sets("quorum.device.algorithm", "ffsplit") },
         new("the-last-node-needs-no-history", "lms", "Nodes/Witness/VoteContest.cs",
-            "var verdict = ledger.CheckClaim(report, identity);",
+            "var verdict = ledger.CheckClaim(report, witnessIdentity);",
             "var verdict = (terms.PrefersLarger && ON ? ledger with { Grants = [] } : ledger)"
-            + ".CheckClaim(report, identity);",
+            + ".CheckClaim(report, witnessIdentity);",
             "The last node that reaches the arbiter wins, although others have gone on without it.")
             { Breaks = Safety, Needs = Sets("quorum.device.algorithm", "lms") },
         new("a-claimant-reads-only-its-own-ledger", "quorum disk", "Nodes/Witness/QuorumDiskLink.cs",

@@ -51,8 +51,8 @@ internal static class RevertedFixes
             "While the log has no leader, the coordinator plans from its own copy.")
             { Breaks = ["S14", "S15", "L5"], Needs = run => run.Cluster.Quorum.TwoNode && ReadsState(run) },
         new("joiners-are-not-awaited", "manager", Wait,
-            ".Stale.ReadsAttributes",
-            ".Stale.ReadsAttributes && !ON",
+            ".StalePolicy.ReadsAttributes",
+            ".StalePolicy.ReadsAttributes && !ON",
             "The coordinator plans before a joining member has committed what it wrote while away.")
             { Breaks = ["S15"], Needs = HasBanningRules },
         new("a-missed-attribute-is-dampened", "attributes", "Groups/Attributes/NodeAttributes.cs",

@@ -18,12 +18,12 @@ public sealed class FormerDataTests : IDisposable
 
     private readonly TemporaryFolder _root = new();
     private readonly ServerPaths _paths;
-    private readonly PreviousData _former;
+    private readonly PreviousDataMover _former;
 
     public FormerDataTests()
     {
         _paths = new ServerPaths("", _root.At("data"), "");
-        _former = new PreviousData(_paths, new ServerPrograms(_paths));
+        _former = new PreviousDataMover(_paths, new ServerPrograms(_paths));
         Put("data.ocf/PG_VERSION", "data/PG_VERSION", "data/global/pg_control");
         Put($"data/base/5/{Rows}", $"wal/{Rows}", $"space/PG_15_1/5/{Rows}");
         Directory.CreateDirectory(_root.At("data/pg_tblspc"));
@@ -31,7 +31,7 @@ public sealed class FormerDataTests : IDisposable
         File.CreateSymbolicLink(_paths.Wal, _root.At("wal"));
     }
 
-    private int Saved => Directory.GetFiles(_paths.Home, Rows, WithoutLinks).Length;
+    private int Saved => Directory.GetFiles(_paths.AgentFolder, Rows, WithoutLinks).Length;
 
     private string[] Files =>
     [
@@ -106,8 +106,8 @@ public sealed class FormerDataTests : IDisposable
     public void A_copy_that_an_earlier_release_has_begun_gets_its_files_and_its_wal_folder_back()
     {
         Put("data.ocf/own-files/pg_hba.conf", "data.ocf/outdated/1/note", "data/pg_log/mine");
-        Directory.Move(_paths.Data, _paths.InHome("outdated/1/data"));
-        File.WriteAllText(_paths.InHome("unfinished"), $"Copying\n0\n\n{_root.At("wal")}\n{_root.At("space")}");
+        Directory.Move(_paths.Data, _paths.InAgentFolder("outdated/1/data"));
+        File.WriteAllText(_paths.InAgentFolder("unfinished"), $"Copying\n0\n\n{_root.At("wal")}\n{_root.At("space")}");
         _former.RestoreOperatorFiles();
         _former.MoveDataAway(isMerelyOutdated: false);
         Put($"data/pg_wal/{Rows}");
@@ -127,18 +127,18 @@ public sealed class FormerDataTests : IDisposable
         Put(Operators);
         var (before, aside) = (Files, _former.NewSetAsidePath);
         var note = $"1\n0\n0\n0\n{aside}\n";
-        File.WriteAllText(_paths.InHome("replacement"), note + "on");
+        File.WriteAllText(_paths.InAgentFolder("replacement"), note + "on");
         if (moment != "before the data has moved")
             (_former.MoveDataAway(isMerelyOutdated: false, aside) with { Stage = RebuildStage.Copying }).Write(_paths);
         if (moment == "with half of the new data")
             Put("data/base/7/1", "wal/000000090000000000000001", "space/PG_15_1/7/1");
         if (moment == "while the former data returns")
         {
-            File.WriteAllText(_paths.InHome("replacement"), note + "back");
+            File.WriteAllText(_paths.InAgentFolder("replacement"), note + "back");
             File.Move($"{aside}/data/global/pg_control", _paths.InData("global/pg_control"));
         }
 
-        Assert.IsType<ReplacementMark>(ReplacementMark.Read(_paths)).PutBack(_paths);
+        Assert.IsType<ReplacementMark>(ReplacementMark.Read(_paths)).RollBack(_paths);
         Assert.Equal(before, Files);
     }
 

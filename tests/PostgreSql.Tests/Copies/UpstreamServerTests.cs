@@ -13,6 +13,6 @@ public sealed class UpstreamServerTests
     public void A_segment_with_a_fork_is_sent_from_the_next_timeline(ulong position, string name)
     {
         var history = new TimelineHistory([new(1, 0x100), new(2, 0x700100), new(3, 0x700300), new(4, 0x900000)]);
-        Assert.Equal(name, UpstreamServer.SegmentSentFrom(history, position, segmentSize: 1 << 20));
+        Assert.Equal(name, UpstreamServer.GetSegmentNameToSend(history, position, segmentSize: 1 << 20));
     }
 }

@@ -18,7 +18,7 @@ public sealed class ArchivePassTests : IDisposable
     {
         _paths = new ServerPaths("/usr/bin", _root.At("the data's folder"), "");
         _queue = new ArchiveQueue(_paths);
-        foreach (var folder in (string[])[_paths.Home, $"{_paths.Wal}/archive_status", _root.At("archive")])
+        foreach (var folder in (string[])[_paths.AgentFolder, $"{_paths.Wal}/archive_status", _root.At("archive")])
             Directory.CreateDirectory(folder);
         for (var number = 1UL; number <= 4; number++)
         {
@@ -40,7 +40,7 @@ public sealed class ArchivePassTests : IDisposable
         Assert.Equal(3, Run(command: "false").Count);
         Assert.Empty(Run());
         Assert.Equal([Name(1), Name(2), Name(3)], Archived);
-        Assert.True(File.Exists(_paths.InHome($"set-aside/wal-unarchived/{Name(4)}")));
+        Assert.True(File.Exists(_paths.InAgentFolder($"set-aside/wal-unarchived/{Name(4)}")));
         Assert.True(_queue.IsEmpty);
     }
 
@@ -83,7 +83,7 @@ public sealed class ArchivePassTests : IDisposable
     {
         Run();
         Write(2, address: 2 * Size);
-        _queue.Inherit([Name(2)]);
+        _queue.EnqueueInherited([Name(2)]);
         Run(ArchivedRange.Parse($"{Name(1)} 00000002.history {Name(2)}"));
         using var archive = new WalArchive(_paths);
         Assert.Contains($"has refused {_queue.RefusedFolder}/{Name(2)}", archive.Warning);
@@ -106,7 +106,7 @@ public sealed class ArchivePassTests : IDisposable
     {
         new ArchivePass(_paths, History, Size, null, "cp %p ../archive/%f", true) { System = 7 }.Run(default);
         Assert.Empty(Archived);
-        Assert.Equal(4, Directory.GetFiles(_paths.InHome("set-aside/wal-unarchived")).Length);
+        Assert.Equal(4, Directory.GetFiles(_paths.InAgentFolder("set-aside/wal-unarchived")).Length);
     }
 
     [Fact]
@@ -121,10 +121,10 @@ public sealed class ArchivePassTests : IDisposable
     [Fact]
     public void A_restore_needs_each_history_file_and_each_segment_on_its_last_timeline() => Assert.Equal(
         ["00000004.history", "000000020000000000000001", "00000002.history", Name(0)],
-        ArchivedRange.NamesBefore(
+        ArchivedRange.ListFilesOfEarlierTimelines(
             new([new(1, Size + 8), new(2, 2 * Size), new(4, 2 * Size + 8), new(5, ulong.MaxValue)]), Size));
 
-    private static string Name(ulong number) => ArchivedRange.NameOf(new(1, number * Size), Size);
+    private static string Name(ulong number) => ArchivedRange.GetSegmentName(new(1, number * Size), Size);
 
     private List<string> Run(
         ArchivedRange? range = null, string command = "cp %p ../archive/%f", bool isPrimary = false) =>

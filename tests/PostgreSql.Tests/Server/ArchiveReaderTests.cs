@@ -55,7 +55,8 @@ public sealed class ArchiveReaderTests : IDisposable
         var control = new ControlFile(new() { ["Bytes per WAL segment"] = "1048576" });
 
         var history = RestoreHistory.Find(
-            ReaderFor("cp archive/%f %p"), control, known: default, isAbandoned: false, backupStart: new(1, 0x100028),
+            ReaderFor("cp archive/%f %p"), control, knownPosition: default, isAbandoned: false,
+            backupStart: new(1, 0x100028),
             target,
             readLocal: _ => null);
 

@@ -29,7 +29,8 @@ public sealed class WalArchiveTests
         };
         using var archive = new WalArchive(server.Paths);
         archive.Advance(
-            server.Query, primary, $"{archived} {ArchivedRange.NameOf(fork, control.SegmentSize)}", reader: null);
+            server.Query, primary, $"{archived} {ArchivedRange.GetSegmentName(fork, control.SegmentSize)}",
+            archiveReader: null);
         server.Query("alter system set wal_keep_size = 0");
         server.Query("select pg_reload_conf()");
         await Polling.UntilAsync(() => server.Query("show wal_keep_size")[0][0] == "0", "the server has reloaded");

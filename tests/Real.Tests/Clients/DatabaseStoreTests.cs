@@ -135,7 +135,7 @@ public sealed class DatabaseStoreTests(DatabaseStoreTests.Servers servers)
         using var folder = new TemporaryFolder();
         File.SetUnixFileMode(folder.Path, File.GetUnixFileMode(folder.Path) | UnixFileMode.OtherExecute);
         string[] segment;
-        using (var server = DatabaseServer.PostgreSql(folder.At("data")))
+        using (var server = DatabaseServer.DefinePostgreSql(folder.At("data")))
         {
             await server.CreateAsync(default);
             segment = WordsOf(File.ReadLines(folder.At("data/postmaster.pid")).ElementAt(6));
@@ -187,7 +187,8 @@ public sealed class DatabaseStoreTests(DatabaseStoreTests.Servers servers)
         {
             if (!TestMachine.Has(Need.Databases)) return;
             File.SetUnixFileMode(_folder.Path, File.GetUnixFileMode(_folder.Path) | UnixFileMode.OtherExecute);
-            _servers = [DatabaseServer.PostgreSql(_folder.At("orders")), DatabaseServer.MariaDb(_folder.At("stock"))];
+            _servers = [DatabaseServer.DefinePostgreSql(_folder.At("orders")),
+                DatabaseServer.DefineMariaDb(_folder.At("stock"))];
         }
 
         public DbDataSource PostgreSql =>
@@ -220,8 +221,8 @@ public sealed class DatabaseStoreTests(DatabaseStoreTests.Servers servers)
             Assert.Equal(0, gcc.ExitCode);
             string[] launcher = ["prlimit", "--core=0", "env", $"LD_PRELOAD={library}"];
             var server = name == "orders"
-                ? _servers[0] = DatabaseServer.PostgreSql(_folder.At(name), launcher)
-                : _servers[1] = DatabaseServer.MariaDb(_folder.At(name), launcher);
+                ? _servers[0] = DatabaseServer.DefinePostgreSql(_folder.At(name), launcher)
+                : _servers[1] = DatabaseServer.DefineMariaDb(_folder.At(name), launcher);
             await server.CreateAsync(default);
             return server;
         }

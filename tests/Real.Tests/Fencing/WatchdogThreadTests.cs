@@ -32,7 +32,7 @@ public sealed class WatchdogThreadTests
         bool Feed(long number)
         {
             var call = new PowerCall(number, null!, default, PowerAction.KeepOn, TimeSpan.Zero);
-            watchdog.Ask(call, reply => replies[reply.Id] = reply.Outcome);
+            watchdog.Execute(call, reply => replies[reply.Id] = reply.Outcome);
             return replies.ContainsKey(number);
         }
     }

@@ -19,11 +19,11 @@ public sealed class HeldAcknowledgementsTests
         Hold(peer: 1, sequence: 1, now: 100);
         Hold(peer: 2, sequence: 7, now: due - 1);
         Hold(peer: 1, sequence: 2, now: due - 1);
-        _held.ReleaseDue(due - 1);
-        Assert.Equal((0, 1), (_sent.Count, _held.UntilDue(due - 1)));
-        _held.ReleaseDue(due);
+        _held.ReleaseIfDue(due - 1);
+        Assert.Equal((0, 1), (_sent.Count, _held.GetMillisecondsUntilDue(due - 1)));
+        _held.ReleaseIfDue(due);
         Assert.Equal([(1, 2), (2, 7)], _sent);
-        Assert.Equal(Timeout.Infinite, _held.UntilDue(due));
+        Assert.Equal(Timeout.Infinite, _held.GetMillisecondsUntilDue(due));
     }
 
     [Fact]

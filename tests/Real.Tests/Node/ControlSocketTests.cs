@@ -125,7 +125,7 @@ public sealed class ControlSocketTests : IDisposable
     public async Task Idle_clients_do_not_keep_the_administrator_out()
     {
         var idle = new List<ControlClient?>();
-        for (var i = 0; i < ControlServer.MaxClients + 8; i++)
+        for (var i = 0; i < ControlServer.MaxNonHoldingClients + 8; i++)
             idle.Add(await ControlClient.ConnectAsync(Path, CancellationToken.None));
         Assert.NotNull((await Ask(new ControlRequest("status"))).Status);
         foreach (var client in idle) client?.Dispose();

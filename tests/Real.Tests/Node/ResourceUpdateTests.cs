@@ -175,7 +175,7 @@ public sealed class ResourceUpdateTests : ChangingCluster
         var (files, change) = (new ConfigurationFiles(path, data.FullName), new ConfigurationChange(default, "x", [1]));
         files.Commit(new(3, $"{change}"));
         Assert.Null(files.Export(new(change.File, new(3, $"{change}"))));
-        Assert.Equal((12u, 34u), Libc.OwnerOf(path));
+        Assert.Equal((12u, 34u), Libc.GetOwner(path));
         Assert.Equal(mode, new FileInfo(path).UnixFileMode);
         data.Delete(recursive: true);
         Assert.Equal(new(3, $"{change}"), files.FindRevision(File.ReadAllBytes(path)));

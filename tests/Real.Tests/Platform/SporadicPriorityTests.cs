@@ -51,14 +51,14 @@ public sealed class SporadicPriorityTests
         var processor = Thread.GetCurrentProcessorId().ToString();
         string[] spin = ["-c", processor, "timeout", "20", "sh", "-c", "while :; do :; done"];
         var self = Path.GetFileName(new FileInfo("/proc/thread-self").LinkTarget)!;
-        Scheduling.Reset();
+        Scheduling.RestoreStartPriority();
         Process[] hogs = [.. Enumerable.Range(0, 8).Select(_ => Process.Start("taskset", spin))];
         var longest = TimeSpan.Zero;
         try
         {
             Run("taskset", "-pc", processor, self);
             Run("renice", "19", "-p", self);
-            Scheduling.TryRaise();
+            Scheduling.TryRaiseToRealtime();
             var all = Stopwatch.StartNew();
             for (var turn = Stopwatch.StartNew(); all.Elapsed.TotalSeconds < 2; turn.Restart())
             {
@@ -68,7 +68,7 @@ public sealed class SporadicPriorityTests
         }
         finally
         {
-            Scheduling.TryRaise();
+            Scheduling.TryRaiseToRealtime();
             foreach (var hog in hogs)
                 using (hog)
                     hog.Kill(entireProcessTree: true);

@@ -14,7 +14,7 @@ public sealed class SystemGateTests
         var isRealtime = true;
         var node = new Thread(() =>
         {
-            Volatile.Write(ref isRealtime, Scheduling.TryRaise());
+            Volatile.Write(ref isRealtime, Scheduling.TryRaiseToRealtime());
             gate.Enter();
             gate.Exit();
         });

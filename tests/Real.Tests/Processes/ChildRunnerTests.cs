@@ -51,7 +51,7 @@ public sealed class ChildRunnerTests : IDisposable
         ChildRunner? made = null;
         var node = new Thread(() =>
         {
-            if (Scheduling.TryRaise()) made = new ChildRunner();
+            if (Scheduling.TryRaiseToRealtime()) made = new ChildRunner();
         });
         node.Start();
         node.Join();

@@ -72,9 +72,9 @@ public sealed class NarrowExemptionTests
         faults.OnFault(10);
         faults.OnAgentFailed(First, 20);
         Assert.Equal(
-            (20, 10, 0), (faults.LastFaultTimeOf(First), faults.LastFaultTimeOf(Second), faults.LastMachineFaultAt));
+            (20, 10, 0), (faults.GetLastFaultTime(First), faults.GetLastFaultTime(Second), faults.LastMachineFaultAt));
         faults.OnLinksChanged();
-        Assert.Equal(20, faults.LastFaultTimeOf(Second));
+        Assert.Equal(20, faults.GetLastFaultTime(Second));
     }
 
     private static Judgement Judge(string id, string text, RunOptions options) => ScenarioRunner

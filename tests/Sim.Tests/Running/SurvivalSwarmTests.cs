@@ -60,7 +60,7 @@ public sealed class SurvivalSwarmTests(ITestOutputHelper output)
         trial.KeepAbsentNodesOff();
         if (CoordinatorOf(trial) is { } first) Weaken(trial, first, weakness ?? random.Next(10), random);
         if (CoordinatorOf(trial) is not { } coordinator) return "unknown: no quorum";
-        if (coordinator.Program.Level < FeatureLevel.Survival) return "unknown: earlier protocol level";
+        if (coordinator.Installation.Level < FeatureLevel.Survival) return "unknown: earlier protocol level";
         var answers = trial.Ask(coordinator);
         foreach (var member in answers.Select(each => trial[each.Node]).Where(each => each.IsHealthy))
         {

@@ -26,7 +26,7 @@ internal sealed class SurvivalTrial
 
     /// <summary>The newest file that a node runs.</summary>
     public ClusterConfiguration Cluster =>
-        World.Nodes.Select(node => node.Program.File).MaxBy(each => each.Agreed.Number)!;
+        World.Nodes.Select(node => node.Installation.File).MaxBy(each => each.Agreed.Number)!;
 
     public SimNode this[string name] => World.Nodes.Single(node => World.Configuration.NameOf(node.Id) == name);
 

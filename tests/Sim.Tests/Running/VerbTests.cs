@@ -87,12 +87,12 @@ internal sealed record Blink(NodeSelector Nodes) : DirectVerb
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [new Blink(resolver.ResolvePowered(Nodes))];
 
-    internal override Action Execute(IScenarioHost stage)
+    internal override Action Execute(IScenarioHost host)
     {
         foreach (var node in Nodes.Named)
         {
-            stage.Injector.CutPower(node, "blinks");
-            stage.Injector.PowerOn(node);
+            host.Injector.CutPower(node, "blinks");
+            host.Injector.PowerOn(node);
         }
 
         return () => { };

@@ -84,7 +84,7 @@ public sealed class EventQueueTests
     {
         public static Nowhere Instance { get; } = new();
 
-        public void HandleEvent(in ScheduledEvent occurrence)
+        public void HandleEvent(in ScheduledEvent scheduledEvent)
         {
         }
     }

@@ -215,7 +215,8 @@ public sealed class ExhaustiveTests : IDisposable
         var space =
             new SearchSpace(RehearsedCluster.Prepare(SampleClusters.Read(example), new(new(), new(), [])), 2, false);
         Assert.All(
-            RehearsedFault.For(space.Cluster.Original).Select(each => Regex.Replace(each.Name, "^.*-with-", "device-")),
+            RehearsedFault.ListForCluster(space.Cluster.Original)
+                .Select(each => Regex.Replace(each.Name, "^.*-with-", "device-")),
             name => Assert.Contains(space.Faults, each => each.Name.StartsWith(name, StringComparison.Ordinal)));
         Assert.Distinct(space.Faults.Select(each => each.Name));
     }

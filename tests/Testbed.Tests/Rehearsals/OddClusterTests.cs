@@ -100,7 +100,7 @@ public sealed class OddClusterTests : IDisposable
         var pair = ImportedCluster.Read((Cib, File.ReadAllText(Path.Combine(ProgramRun.Root, Cib))), null).Cluster;
         var cluster = RehearsedCluster.Prepare(
             pair with { Quorum = QuorumOptions.Exactly(twoNode: true, waitForAll: false) }, new(new(), new(), []));
-        Assert.True(cluster.TryApply(new Remedies(cluster).ForRandomFaults(null).First())?.Cluster.Quorum.Waits);
+        Assert.True(cluster.TryApply(new Remedies(cluster).ProposeForRandomFaults(null).First())?.Cluster.Quorum.Waits);
         var agreement = Scenarios.StateTestbed.StateAgreement;
         Assert.Contains("can be lost", RehearsalRow.Explain(new(agreement, null), cluster));
     }

@@ -20,7 +20,7 @@ public sealed class RehearsalTests
     {
         var cluster = RehearsedCluster.Prepare(SampleClusters.Read(example), new KnownTimes(new(), new(), []));
         foreach (var service in cluster.Services)
-        foreach (var fault in RehearsedFault.For(cluster.Original))
+        foreach (var fault in RehearsedFault.ListForCluster(cluster.Original))
         {
             var text = new RehearsalCell(cluster, fault, [service], default).WriteScenario(service, SeedSet.One);
             Assert.Empty(ScenarioReader.Read(text, example).Diagnostics);

@@ -17,7 +17,7 @@ public sealed class RequestLoadTests : IDisposable
         Assert.True(SpinWait.SpinUntil(() => File.Exists(socket), TimeSpan.FromMinutes(5)));
         using var load = new RequestLoad(socket, 10, new byte[64]);
         var gap = TimeSpan.FromMilliseconds(0.5);
-        var row = RequestsRow.Measure("an echo", 1, () => load.Measure(questions, gap));
+        var row = RequestMeasurement.Measure("an echo", 1, () => load.Measure(questions, gap));
         Assert.InRange(row.Rate, 0, (long)(1 / gap.TotalSeconds) + 20);
         Assert.True(TimeSpan.Zero < row.Median && row.Median <= row.Percentile99 && row.Percentile99 <= row.Worst);
     }

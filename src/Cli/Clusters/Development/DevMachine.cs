@@ -28,7 +28,7 @@ internal sealed class DevMachine(MachineFolder folder, bool hasMonitor, Terminal
             while (!signals.Token.IsCancellationRequested
                 && Libc.Poll([new() { RequestedEvents = Libc.Readable }], count: 1, interval) <= 0)
             {
-                Reap();
+                ReapAndCheckForChildren();
                 HandleRequest("off", PowerOff);
                 HandleRequest("on", PowerOn);
             }
@@ -39,7 +39,7 @@ internal sealed class DevMachine(MachineFolder folder, bool hasMonitor, Terminal
             while (_nodePid != 0 && clock.Elapsed < StopTimeout)
             {
                 Thread.Sleep(interval);
-                Reap();
+                ReapAndCheckForChildren();
             }
         }
         finally
@@ -107,7 +107,7 @@ internal sealed class DevMachine(MachineFolder folder, bool hasMonitor, Terminal
         _nodePid = 0;
 
         // The children of a killed process become children of this one, so repeat until none is left.
-        while (Reap())
+        while (ReapAndCheckForChildren())
         {
             foreach (var procFolder in Directory.EnumerateDirectories("/proc"))
                 if (int.TryParse(Path.GetFileName(procFolder), out var id) && IsChild(procFolder))
@@ -127,7 +127,7 @@ internal sealed class DevMachine(MachineFolder folder, bool hasMonitor, Terminal
     }
 
     /// <summary>Reaps all children that have exited, and returns whether any child is still running.</summary>
-    private bool Reap()
+    private bool ReapAndCheckForChildren()
     {
         while (true)
         {

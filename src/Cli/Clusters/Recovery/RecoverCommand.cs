@@ -13,14 +13,14 @@ internal static class RecoverCommand
 {
     public static Command Create(Terminal terminal)
     {
-        var lost = new Option<string?>("--lost")
+        var lostOption = new Option<string?>("--lost")
         {
             Description = "All absent members: you confirm that they are off. Without it nothing is changed",
             HelpName = "NODE,...",
         };
         // A view is printed with its epoch before a dot. Recovery skips further epochs beyond the given one, so the
         // maximum leaves room for that gap.
-        var after = NumberOption.CreateOptional(
+        var afterEpochOption = NumberOption.CreateOptional(
             "--after-epoch",
             "N",
             "The last known view of the lost nodes, before its dot: fencing tokens pass it",
@@ -31,13 +31,13 @@ internal static class RecoverCommand
             "recover",
             "Go on with the survivors after a majority is permanently lost",
             arguments: [],
-            [lost, after, timeout],
+            [lostOption, afterEpochOption, timeout],
             async (parsed, cluster, stop) =>
             {
                 using var deadline =
                     ClientCommand.CreateTimeoutSource(TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop);
-                var afterEpoch = (ulong)(parsed.GetValue(after) ?? 0);
-                await RecoverAsync(cluster, parsed.GetValue(lost), afterEpoch, terminal.Output, deadline.Token);
+                var afterEpoch = (ulong)(parsed.GetValue(afterEpochOption) ?? 0);
+                await RecoverAsync(cluster, parsed.GetValue(lostOption), afterEpoch, terminal.Output, deadline.Token);
                 return ExitCode.Success;
             });
     }
@@ -50,16 +50,16 @@ internal static class RecoverCommand
         var plan = (await node.CallAsync<RecoveryPlan>(planRequest, stop)).Parts[0];
         if (plan.Refusal != "") throw new RequestRefusedException(plan.Refusal);
         var running = await node.Configuration.GetAsync(stop);
-        var cluster = ConfigurationApplier.Read(running.File, "the running configuration").Cluster;
-        var lost = plan.Lost.Select(cluster.NameOf);
+        var cluster = ConfigurationApplier.ParseClusterFile(running.File, "the running configuration").Cluster;
+        var lostNames = plan.Lost.Select(cluster.NameOf);
         PrintPlan(plan, cluster, running.Revision, output);
 
         // Go on only if the operator has confirmed exactly the lost nodes of the plan.
         var confirmedNames = confirmedLost?.Split(',', StringSplitOptions.TrimEntries).ToHashSet();
-        if (confirmedNames is null || !confirmedNames.SetEquals(lost))
+        if (confirmedNames is null || !confirmedNames.SetEquals(lostNames))
             throw new RequestRefusedException(
                 "nothing was changed: make sure that all lost nodes are off, then run: "
-                + $"ocf cluster recover --lost {string.Join(',', lost)}");
+                + $"ocf cluster recover --lost {string.Join(',', lostNames)}");
 
         // The recovery installs a cluster file in which the nodes that the plan names have no votes.
         var removeVotes = new Scenarios.SetVotes(plan.Voteless.Select(cluster.NameOf), "0");
@@ -82,9 +82,9 @@ internal static class RecoverCommand
 
     private static void PrintPlan(RecoveryPlan plan, ClusterConfiguration cluster, ulong revision, TextWriter output)
     {
-        output.WriteLine($"survivors: {Names(plan.Survivors)}");
-        output.WriteLine($"lost, and taken for off: {Names(plan.Lost)}");
-        if (!plan.Voteless.IsEmpty) output.WriteLine($"lose their votes: {Names(plan.Voteless)}");
+        output.WriteLine($"survivors: {FormatNames(plan.Survivors)}");
+        output.WriteLine($"lost, and taken for off: {FormatNames(plan.Lost)}");
+        if (!plan.Voteless.IsEmpty) output.WriteLine($"lose their votes: {FormatNames(plan.Voteless)}");
         output.WriteLine(
             $"The survivors may lack what was committed without them: the configuration after change {revision}, "
             + "operators' commands, attributes, tickets and applications' state. A replica that they promote may lack "
@@ -96,6 +96,6 @@ internal static class RecoverCommand
                 + "fencing tokens will repeat. Ocf cannot estimate that view, as the survivors have never had quorum "
                 + "at protocol level 4.");
 
-        string Names(NodeSet nodes) => string.Join(", ", nodes.Select(cluster.NameOf));
+        string FormatNames(NodeSet nodes) => string.Join(", ", nodes.Select(cluster.NameOf));
     }
 }

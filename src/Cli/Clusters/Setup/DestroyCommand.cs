@@ -22,13 +22,13 @@ internal static class DestroyCommand
         };
         return Installation.ConfigureCommand(command, terminal, async (parsed, installation) =>
         {
-            var file = ConfigurationApplier.Read(installation.ReadClusterFile(), installation.ConfigPath);
+            var file = ConfigurationApplier.ParseClusterFile(installation.ReadClusterFile(), installation.ConfigPath);
             var cluster = file.Cluster.Name;
             var node = file.Cluster.Nodes[installation.FindLocalNode(file.Cluster).Index];
-            var data = installation.DataDirectoryOf(cluster, node.Name);
-            CheckOwner(data, node.Name);
+            var dataDirectory = installation.DataDirectoryOf(cluster, node.Name);
+            CheckOwner(dataDirectory, node.Name);
             // The cluster file goes last, so that an interrupted command can be repeated.
-            string[] paths = [data, .. installation.KeyPathsOf(file), installation.ConfigPath + ".revision",
+            string[] paths = [dataDirectory, .. installation.KeyPathsOf(file), installation.ConfigPath + ".revision",
                 installation.ConfigPath];
             terminal.Output.WriteLine($"This stops node {node.Name} of cluster {cluster}, and deletes:");
             foreach (var path in paths.Where(Path.Exists)) terminal.Output.WriteLine($"  {path}");
@@ -45,7 +45,7 @@ internal static class DestroyCommand
             if (!parsed.GetValue(yes)) Confirm(cluster, terminal);
             await StopAsync(installation, cluster, node, TimeSpan.FromSeconds(parsed.GetValue(timeout)), terminal);
             if (installation.IsService) await DisableServiceAsync(terminal);
-            if (Directory.Exists(data)) await DeleteDataAsync(data);
+            if (Directory.Exists(dataDirectory)) await DeleteDataAsync(dataDirectory);
             var filePaths = paths[1..]; // All but the data directory.
             foreach (var path in filePaths) DurableFile.Delete(path);
             terminal.Output.WriteLine(file.Cluster.AllNodes.Count == 1
@@ -55,15 +55,16 @@ internal static class DestroyCommand
     }
 
     /// <summary>Refuses to delete a data directory that has content, unless it is marked as this node's.</summary>
-    private static void CheckOwner(string data, string node)
+    private static void CheckOwner(string dataDirectory, string node)
     {
-        if (!Directory.Exists(data)) return;
-        var hasOnlyLockFile = Directory.GetFileSystemEntries(data).All(each => each.EndsWith("/lock"));
+        if (!Directory.Exists(dataDirectory)) return;
+        var hasOnlyLockFile = Directory.GetFileSystemEntries(dataDirectory).All(each => each.EndsWith("/lock"));
         if (hasOnlyLockFile) return;
-        var ownerFile = Path.Combine(data, "agents", "node");
+        var ownerFile = Path.Combine(dataDirectory, "agents", "node");
         if (!File.Exists(ownerFile) || File.ReadAllText(ownerFile).Trim() != node)
             throw new CommandFailure(
-                ExitCode.Usage, $"{data} is not the data directory of {node}; correct --data, or remove it by hand");
+                ExitCode.Usage,
+                $"{dataDirectory} is not the data directory of {node}; correct --data, or remove it by hand");
     }
 
     private static void Confirm(string cluster, Terminal terminal)
@@ -86,18 +87,19 @@ internal static class DestroyCommand
             // The node does not answer. If its cluster port is in use, it is probably running nevertheless.
             var addresses = new HostNames(installation.DataDirectoryOf(cluster, node.Name)).AddressesOf(node.Address);
             if (addresses.Any(address => IsBound(new IPEndPoint(address, node.Port))))
-                throw Refusal($"{node.Name} seems to run, and does not answer at {socket}; stop it, or give --socket");
+                throw CreateRefusal(
+                    $"{node.Name} seems to run, and does not answer at {socket}; stop it, or give --socket");
             terminal.Error.WriteLine("warning: the node does not run; what it has left running is not stopped");
             return;
         }
 
         if ((status.Details.Cluster, status.Details.Node) != (cluster, node.Name))
-            throw Refusal($"{socket} is node {status.Details.Node} of cluster {status.Details.Cluster}");
+            throw CreateRefusal($"{socket} is node {status.Details.Node} of cluster {status.Details.Cluster}");
         var inMaintenance = status.Nodes.Any(each => each.Name == node.Name && each.IsInMaintenance);
         var unmanaged = status.Resources.FirstOrDefault(each =>
             each.RunsOn.Contains(node.Name) && (inMaintenance || !each.IsManaged));
         if (unmanaged is not null)
-            throw Refusal($"{unmanaged.Id} is unmanaged or in maintenance and would run on; end that first");
+            throw CreateRefusal($"{unmanaged.Id} is unmanaged or in maintenance and would run on; end that first");
         var leave = new ClusterCommand(OperatorAction.Leave) { Timeout = timeout, Force = true };
         await ChangeCommand.SendAsync(leave, socket, isDryRun: false, terminal, CancellationToken.None);
     }
@@ -118,22 +120,23 @@ internal static class DestroyCommand
     /// Deletes the contents of the data directory. Retries while it is locked, because a node that has left holds the
     /// lock until its process exits.
     /// </summary>
-    private static async Task DeleteDataAsync(string data)
+    private static async Task DeleteDataAsync(string dataDirectory)
     {
         var retryDelay = TimeSpan.FromMilliseconds(100);
         for (var retriesLeft = 300; ; retriesLeft--)
         {
             try
             {
-                using var locked = new DataDirectory(data);
+                using var locked = new DataDirectory(dataDirectory);
                 // The directory itself stays: it may be a mount point or a link. The folder "agents" is deleted last,
                 // because it names the owner, which a repeated command checks.
-                var entries = new DirectoryInfo(data).GetFileSystemInfos().OrderBy(item => item.Name == "agents");
+                var entries =
+                    new DirectoryInfo(dataDirectory).GetFileSystemInfos().OrderBy(item => item.Name == "agents");
                 foreach (var entry in entries)
                     if (entry is DirectoryInfo folder) folder.Delete(recursive: true);
                     else entry.Delete();
                 // Sync the data directory, which contains this path, so that the deletions survive a power cut.
-                DurableFile.SyncEntry(Path.Combine(data, "lock"));
+                DurableFile.SyncEntry(Path.Combine(dataDirectory, "lock"));
                 return;
             }
             catch (ConfigurationFault) when (retriesLeft > 0)
@@ -156,5 +159,6 @@ internal static class DestroyCommand
         }
     }
 
-    private static CommandFailure Refusal(string reason) => new(ExitCode.Unsatisfied, $"nothing was changed: {reason}");
+    private static CommandFailure CreateRefusal(string reason) =>
+        new(ExitCode.Unsatisfied, $"nothing was changed: {reason}");
 }

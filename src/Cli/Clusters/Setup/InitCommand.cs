@@ -27,12 +27,12 @@ internal static class InitCommand
         return Installation.ConfigureCommand(
             command.With(Installation.StartOptions()), terminal, async (parsed, installation) =>
         {
-            var text =
+            var clusterFileBytes =
                 BuildClusterFile(parsed.GetRequiredValue(name), NodeArguments.Parse(parsed.GetRequiredValue(nodes)));
-            var file = ConfigurationApplier.Read(text, "the new configuration");
+            var file = ConfigurationApplier.ParseClusterFile(clusterFileBytes, "the new configuration");
             if (parsed.GetValue(dryRun))
             {
-                terminal.Output.Write(Encoding.UTF8.GetString(text));
+                terminal.Output.Write(Encoding.UTF8.GetString(clusterFileBytes));
                 return;
             }
 
@@ -43,14 +43,15 @@ internal static class InitCommand
             var key = RandomNumberGenerator.GetBytes(ClusterKey.MinBytes);
             await installation.CheckCanBecomeNodeAsync(cluster.Name, localNode.Name, localNode.Address);
             var endPoint = await installation.ResolveEndPointAsync(cluster, self);
-            installation.Write(text, installation.KeyPathsOf(file).Zip([key]));
+            installation.Write(clusterFileBytes, installation.KeyPathsOf(file).Zip([key]));
             await installation.StartAsync(localNode.Name);
 
             // Hand the cluster file and the key to each other node that joins.
-            string[] others = [.. cluster.Names.Except([localNode.Name])];
-            if (others.Length == 0 || parsed.GetValue(noWait)) return;
-            await new Invitation(cluster, [text, key], terminal)
-                .ServeAsync(endPoint, others, installation.StartFlags, TimeSpan.FromSeconds(parsed.GetValue(timeout)));
+            string[] otherNodeNames = [.. cluster.Names.Except([localNode.Name])];
+            if (otherNodeNames.Length == 0 || parsed.GetValue(noWait)) return;
+            await new Invitation(cluster, [clusterFileBytes, key], terminal)
+                .ServeAsync(
+                    endPoint, otherNodeNames, installation.StartFlags, TimeSpan.FromSeconds(parsed.GetValue(timeout)));
             terminal.Output.WriteLine("Nothing fails over without fencing. Next: ocf fence device add --help");
         });
     }
@@ -59,7 +60,7 @@ internal static class InitCommand
     {
         var networks = nodes[0].Addresses.Select((_, index) => $"link{index}").ToList();
         var file = new MappingBuilder().Add("name", name).Add("key-file", "cluster.key")
-            .Add("networks", networks.Count > 1 ? MappingBuilder.Words(networks) : null).Mapping;
+            .Add("networks", networks.Count > 1 ? MappingBuilder.CreateSequence(networks) : null).Mapping;
         // Give each node an explicit number, so that removing one later does not renumber the others.
         foreach (var (number, node) in nodes.Index())
             if (new AddNode(node, number).Change(ref file) is { } fault)

@@ -24,7 +24,7 @@ internal sealed class Invitation(ClusterConfiguration cluster, byte[][] files, T
     private readonly ConcurrentDictionary<string, CommandFailure?> _outcomes = new();
 
     /// <summary>Adds the invited node to the cluster once it runs; null if the cluster has it already.</summary>
-    public Func<Task>? Admit { get; init; }
+    public Func<Task>? AdmitNode { get; init; }
 
     /// <inheritdoc cref="JoinOffer.Id"/>
     public ulong ClusterId { get; init; }
@@ -131,7 +131,7 @@ internal sealed class Invitation(ClusterConfiguration cluster, byte[][] files, T
             _unspentTokens.FirstOrDefault(each => CryptographicOperations.FixedTimeEquals(each.Value.Secret, secret));
         // If no token matches, the entry's key is null, and so no node is found.
         if (cluster.Nodes.FirstOrDefault(each => each.Name == entry.Key) is not { } invited) return null;
-        var offer = new JoinOffer(cluster.Name, invited.Name, invited.Address, IsNew: Admit is not null, ClusterId);
+        var offer = new JoinOffer(cluster.Name, invited.Name, invited.Address, IsNew: AdmitNode is not null, ClusterId);
         await channel.SendAsync(offer.ToFrame());
         await channel.ReceiveAsync(); // The peer accepts the offer.
         return _unspentTokens.TryRemove(entry) ? entry.Key : null;
@@ -142,7 +142,7 @@ internal sealed class Invitation(ClusterConfiguration cluster, byte[][] files, T
     {
         try
         {
-            if (Admit is not null) await Admit();
+            if (AdmitNode is not null) await AdmitNode();
             await channel.SendAsync([]); // An empty frame confirms the join.
             _outcomes[node] = null;
             terminal.Output.WriteLine($"{node}: joined");

@@ -40,15 +40,15 @@ internal static class InviteCommand
         {
             var nodes = NodeArguments.Parse(parsed.GetRequiredValue(nodeArgument));
             var fileBytes = installation.ReadClusterFile();
-            var current = ConfigurationApplier.Read(fileBytes, installation.ConfigPath).Cluster;
+            var current = ConfigurationApplier.ParseClusterFile(fileBytes, installation.ConfigPath).Cluster;
             var self = installation.FindLocalNode(current);
 
             // The callback that adds the new node to the cluster. Stays null if all the nodes are configured already.
-            var admit = default(Func<Task>);
+            var addToCluster = default(Func<Task>);
             if (FindNewNode(nodes, parsed.GetValue(zone) ?? "", current) is { } added)
             {
                 var socket = installation.SocketPathOf(current.NameOf(self));
-                (fileBytes, admit) = await PrepareNewNodeAsync(
+                (fileBytes, addToCluster) = await PrepareNewNodeAsync(
                     added, parsed.GetValue(number), parsed.GetValue(force), socket, fileBytes, current, terminal);
             }
 
@@ -61,11 +61,11 @@ internal static class InviteCommand
             }
 
             // Serve the cluster file and the keys until the nodes have joined.
-            var file = ConfigurationApplier.Read(fileBytes, installation.ConfigPath);
+            var file = ConfigurationApplier.ParseClusterFile(fileBytes, installation.ConfigPath);
             byte[][] files = [fileBytes, .. installation.KeyPathsOf(file).Select(File.ReadAllBytes)];
             var invitation = new Invitation(file.Cluster, files, terminal)
             {
-                Admit = admit, ClusterId = installation.Revision.Evidence.Cluster,
+                AdmitNode = addToCluster, ClusterId = installation.Revision.Evidence.Cluster,
             };
             var endPoint = await installation.ResolveEndPointAsync(file.Cluster, self);
             var invitedNames = nodes.Select(node => NodeName.AsIn(file.Cluster.Names, node.Name)).Distinct();
@@ -83,27 +83,27 @@ internal static class InviteCommand
         NodeConfiguration added, int? number, bool isForced, string socket, byte[] fileBytes,
         ClusterConfiguration current, Terminal terminal)
     {
-        var admit = default(Func<Task>);
-        await RunAsync(socket, async cluster =>
+        var addToCluster = default(Func<Task>);
+        await RunOnClusterAsync(socket, async cluster =>
         {
             var nodeNumber = number ?? await NextNumberAsync(cluster, current);
             var edit = new AddNode(added, nodeNumber);
             fileBytes = EditCommand.ApplyEdit(edit, (await cluster.ReadAsync()).File);
             var applier = new ConfigurationApplier(cluster, terminal, new());
-            var key = ParseAndCheck(fileBytes, added.Name, current, applier).KeyFile;
+            var keyFile = ParseAndCheck(fileBytes, added.Name, current, applier).KeyFile;
             var goal = new ProcedureGoal(
                 ProcedureKind.AddNode, NodeContact.FromConfiguration(new NodeId((byte)edit.Number), added),
-                added.Zone, key);
+                added.Zone, keyFile);
 
             // Do a dry run first, so that the node is not given the cluster's key if adding it would be refused.
             await new ProcedureClient(cluster, goal, isForced).RunAsync(isDryRun: true);
-            admit = () => RunAsync(socket, async later =>
+            addToCluster = () => RunOnClusterAsync(socket, async laterConnection =>
             {
-                var decided = await new ProcedureClient(later, goal, isForced).RunAsync();
+                var decided = await new ProcedureClient(laterConnection, goal, isForced).RunAsync();
                 terminal.Output.WriteLine($"change {decided.Revision} is in force");
             });
         });
-        return (fileBytes, admit);
+        return (fileBytes, addToCluster);
     }
 
     /// <summary>
@@ -113,7 +113,7 @@ internal static class InviteCommand
     private static ClusterFile ParseAndCheck(
         byte[] fileBytes, string node, ClusterConfiguration current, ConfigurationApplier applier)
     {
-        var next = ConfigurationApplier.Read(fileBytes, $"the configuration with {node}");
+        var next = ConfigurationApplier.ParseClusterFile(fileBytes, $"the configuration with {node}");
         applier.ReportNewErrors(current, next.Cluster);
         return next;
     }
@@ -162,7 +162,7 @@ internal static class InviteCommand
         return null;
     }
 
-    private static Task<int> RunAsync(string socket, Func<RunningCluster, Task> run) =>
+    private static Task<int> RunOnClusterAsync(string socket, Func<RunningCluster, Task> run) =>
         AppliedChange.RunAsync(new RunningCluster(socket, ChangeTimeout, CancellationToken.None), run);
 
     /// <summary>

@@ -22,22 +22,22 @@ internal static class JoinCommand
             command.With(Installation.StartOptions()), terminal, async (parsed, installation) =>
         {
             var inviter = parsed.GetRequiredValue(address);
-            var text = parsed.GetRequiredValue(tokenArgument);
-            var token = JoinToken.Parse(text == "-" ? terminal.Input.ReadLine()?.Trim() ?? "" : text);
+            var tokenText = parsed.GetRequiredValue(tokenArgument);
+            var token = JoinToken.Parse(tokenText == "-" ? terminal.Input.ReadLine()?.Trim() ?? "" : tokenText);
             var (host, port) = NodeArguments.SplitHostAndPort(inviter);
             if (!Scenarios.AddressText.IsHost(host))
                 throw new CommandFailure(ExitCode.Usage, $"'{host}' is neither an IP address nor a host name");
             // Check this first, or a repeated command would fail with a misleading error about its spent token or the
             // ended invitation.
             installation.CheckInNoCluster();
-            using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(parsed.GetValue(timeout)));
+            using var timeoutSource = new CancellationTokenSource(TimeSpan.FromSeconds(parsed.GetValue(timeout)));
             try
             {
                 using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
-                await socket.ConnectAsync(host, port ?? NodeConfiguration.DefaultPort, limit.Token);
-                using var channel = new JoinChannel(socket, limit.Token);
+                await socket.ConnectAsync(host, port ?? NodeConfiguration.DefaultPort, timeoutSource.Token);
+                using var channel = new JoinChannel(socket, timeoutSource.Token);
                 await channel.PresentTokenAsync(token);
-                await JoinAsync(channel, installation, terminal, limit.Token);
+                await JoinAsync(channel, installation, terminal, timeoutSource.Token);
             }
             catch (Exception fault) when (ToCommandFailure(fault, inviter) is { } failure)
             {
@@ -57,11 +57,12 @@ internal static class JoinCommand
         await installation.CheckCanBecomeNodeAsync(offer.Cluster, offer.Node, offer.Address);
         await channel.SendAsync([]); // Accept the offer, which spends the token.
 
-        var text = await channel.ReceiveAsync();
+        var configurationBytes = await channel.ReceiveAsync();
         var keys = new List<(string, byte[])>();
-        foreach (var path in installation.KeyPathsOf(ConfigurationApplier.Read(text, "the received configuration")))
+        foreach (var path in installation.KeyPathsOf(
+            ConfigurationApplier.ParseClusterFile(configurationBytes, "the received configuration")))
             keys.Add((path, await channel.ReceiveAsync()));
-        installation.Write(text, keys, offer.Id);
+        installation.Write(configurationBytes, keys, offer.Id);
         await installation.StartAsync(offer.Node);
 
         // A new node is not in the configuration yet. The cluster adds it only if it answers, and waits just seconds

@@ -173,10 +173,10 @@ internal sealed class ChangeContext(ComponentContext node, RestartSettingsFinder
         return Math.Clamp(epochByAge, epoch, maxEstimate);
     }
 
-    /// <summary>Whether the other members keep their quorum if <paramref name="node"/> leaves.</summary>
-    public bool KeepsQuorumWithout(NodeId node)
+    /// <summary>Whether the other members keep their quorum if <paramref name="leavingNode"/> leaves.</summary>
+    public bool KeepsQuorumWithout(NodeId leavingNode)
     {
-        var staying = (PresentNodes & Configuration.MemberNodes) - node;
+        var staying = (PresentNodes & Configuration.MemberNodes) - leavingNode;
         if (staying.IsEmpty) return false;
         return new QuorumForecast(Quorum, MembersReachingWitness: null)
             .WouldHaveQuorumAfterLeave(Configuration, staying);

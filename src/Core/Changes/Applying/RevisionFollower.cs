@@ -42,7 +42,7 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
     private bool _canApplyLive;
 
     // The id of the call or timer that ends the current phase.
-    private long _awaitedId;
+    private long _phaseEndId;
 
     // The id of the timer after which failed revisions are retried.
     private long _retryTimerId;
@@ -100,7 +100,7 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
     /// <summary>
     /// The id of the pending call that reads keys or writes the file, and so may hang; zero if there is none.
     /// </summary>
-    public long PendingFileCallId => _phase is Phase.Preparing or Phase.Installing ? _awaitedId : 0;
+    public long PendingFileCallId => _phase is Phase.Preparing or Phase.Installing ? _phaseEndId : 0;
 
     /// <summary>Whether the newest revision leaves some node of the view with none of its current addresses.</summary>
     public bool ChangesAddresses
@@ -132,7 +132,7 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
 
     public void OnReply(Reply reply, Effects effects)
     {
-        if (reply.Id != _awaitedId) return;
+        if (reply.Id != _phaseEndId) return;
         _phase = Phase.Idle;
         switch (reply, _current)
         {
@@ -174,7 +174,7 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
                 if (each.File is not null) each.IsSkipped = false;
         }
 
-        if (id != _awaitedId || _current is not { File: { } file } current) return;
+        if (id != _phaseEndId || _current is not { File: { } file } current) return;
         if (_phase == Phase.AwaitingPeers)
         {
             Install(current, file, effects);
@@ -204,7 +204,7 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
             // Start on the target, and abandon any wait for an earlier revision.
             _current = target;
             _phase = Phase.Idle;
-            _awaitedId = 0;
+            _phaseEndId = 0;
             if (target is not null) BeginApplying(target, effects);
         }
         else if (_phase == Phase.AwaitingRemoval && target is { File: { } file })
@@ -232,8 +232,8 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
     private long EnterPhase(Phase phase)
     {
         _phase = phase;
-        _awaitedId = context.NextId();
-        return _awaitedId;
+        _phaseEndId = context.NextId();
+        return _phaseEndId;
     }
 
     private void BeginApplying(Pending target, Effects effects)

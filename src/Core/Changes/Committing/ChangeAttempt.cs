@@ -335,8 +335,8 @@ internal sealed class ChangeAttempt(
     /// (scenario `a-resource-that-is-created-again-is-not-disabled`).
     /// </summary>
     private bool MustWaitForPruning(ParsedFile file) =>
-        _canCommit && !request.IsDryRun && context.Decisions is { } logged
-        && DecisionLog.ReadState(logged)?.WouldReviveDecision(context.Configuration, file.Cluster) == true;
+        _canCommit && !request.IsDryRun && context.Decisions is { } decisionLog
+        && OperatorStateLog.ReadState(decisionLog)?.WouldReviveDecision(context.Configuration, file.Cluster) == true;
 
     /// <summary>
     /// Returns the result of checking the agents' parameters and the peers' keys, or starts that check and returns
@@ -375,10 +375,10 @@ internal sealed class ChangeAttempt(
             .. _learnerCheck?.FindObjections(!request.IsProcedureStep) ?? [],
             .. context.Level >= FeatureLevel.Tombstones ? Tombstones.FindObjections(stages, file.Cluster) : [],
         ];
-        var (number, newest) = GetNewestValidRevision(running);
-        if (newest?.Content != running.Content)
+        var (newestNumber, newestFile) = GetNewestValidRevision(running);
+        if (newestFile?.Content != running.Content)
             _objections.Add(new Objection(
-                $"this node does not run change {number}, which this file would replace: "
+                $"this node does not run change {newestNumber}, which this file would replace: "
                 + (follower.LagReason ?? "its cluster file was edited, or it could not start with that change"),
                 CanBeForced: !request.IsProcedureStep));
 

@@ -135,12 +135,13 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     public IEnumerable<Objection> CheckKeys(ParsedFile running, ParsedFile file, NodeSet nodesWithoutKey)
     {
         // The file keeps none of the running keys, so nodes that have applied it could not talk to the others.
-        if (running.KeyFiles is [var old, ..] && !running.KeyFiles.Any(file.KeyFiles.Contains))
+        if (running.KeyFiles is [var runningKey, ..] && !running.KeyFiles.Any(file.KeyFiles.Contains))
             return
             [
                 new Objection(
-                    $"while the key changes the nodes need both; add 'former-key-file: {old}', or if this file is from "
-                    + $"before a rotation, set 'key-file: {old}'"),
+                    $"while the key changes the nodes need both; add 'former-key-file: {runningKey}', or if this "
+                    + $"file is from "
+                    + $"before a rotation, set 'key-file: {runningKey}'"),
             ];
         if (FindRemainingKeyIndex(running, file) is not { } index) return [];
         var key = running.KeyFiles[index];

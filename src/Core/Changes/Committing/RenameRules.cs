@@ -51,7 +51,7 @@ internal sealed class RenameRules(ChangeContext context, ClusterConfiguration ne
         // From the protocol level Renames on, operator commands are carried over to the new ids. Below that level they
         // would be lost, so object if any command concerns a renamed group. Decisions is the log of those commands.
         if (context is not { Level: < FeatureLevel.Renames, Decisions: { } loggedCommands }) yield break;
-        if (DecisionLog.ReadState(loggedCommands) is not { } state) yield break;
+        if (OperatorStateLog.ReadState(loggedCommands) is not { } state) yield break;
         // InheritCommands changes the state only if some command concerns the old group.
         var successorWithCommands =
             Array.Find(_groupSuccessors, each => Regrouping.InheritCommands(state, [each]) != state);
@@ -86,7 +86,7 @@ internal sealed class RenameRules(ChangeContext context, ClusterConfiguration ne
         // Record which groups inherit operator commands, in as many parts as the size limit of one write demands.
         foreach (var (part, successors) in _groupSuccessors.Chunk(Regrouping.MaxHeirs).Index())
             yield return StateCommand.Of(
-                DecisionLog.BuildRegroupingWrite(new(revision, Regrouping.ComputeIdHash(next), successors), part));
+                OperatorStateLog.BuildRegroupingWrite(new(revision, Regrouping.ComputeIdHash(next), successors), part));
     }
 
     /// <summary>Returns the attribute's entry. If there is none, the result has a null value.</summary>

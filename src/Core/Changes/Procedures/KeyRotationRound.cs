@@ -47,15 +47,15 @@ internal sealed class KeyRotationRound(
         if (@event is KeyMade reply && reply.Id == _keyGenerationCallId) _generatedKey = reply;
     }
 
-    protected override RoundResult? Run(ParsedFile running, Effects effects)
+    protected override RoundResult? Run(ParsedFile runningFile, Effects effects)
     {
-        if (running.KeyFiles is not [var currentKey, ..])
+        if (runningFile.KeyFiles is not [var currentKey, ..])
             return EndWithReason(RoundResult.Refused, "the cluster file names no key");
 
         // Keys are identified by the paths of their files. The first file holds the current key, and a second one the
         // previous key. Goal.NewKey is the key that the operator has supplied. If it is empty, the round generates one.
         var isFirstStep = currentKey == Goal.OldKey && currentKey != Goal.NewKey;
-        var hasBothKeys = running.KeyFiles.Count > 1;
+        var hasBothKeys = runningFile.KeyFiles.Count > 1;
         var isNewKeySupplied = Goal.NewKey != "";
         var wantsAnotherKey = isFirstStep || (isNewKeySupplied && Goal.NewKey != currentKey);
         if (hasBothKeys && wantsAnotherKey)
@@ -83,10 +83,10 @@ internal sealed class KeyRotationRound(
         var canValidateFirstRevision = isFirstStep && isNewKeySupplied;
         if (IsCheck && !canValidateFirstRevision) return RoundResult.Acceptable;
 
-        if (isFirstStep) return IntroduceNewKey(running, inspections, effects);
+        if (isFirstStep) return IntroduceNewKey(runningFile, inspections, effects);
         return hasBothKeys
             ? EditAndSubmit(
-                id => new EditKeys(id, running.Content, currentKey, PreviousKey: ""), resultOnObstacle, effects)
+                id => new EditKeys(id, runningFile.Content, currentKey, PreviousKey: ""), resultOnObstacle, effects)
             : DeleteOldKey(effects);
     }
 

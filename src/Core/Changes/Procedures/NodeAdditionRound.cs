@@ -11,7 +11,7 @@ namespace Ocf.Changes;
 internal sealed class NodeAdditionRound(ProcedureDependencies dependencies, Procedure procedure, bool isCheck)
     : ProcedureRound(dependencies, procedure, isCheck)
 {
-    protected override RoundResult? Run(ParsedFile running, Effects effects)
+    protected override RoundResult? Run(ParsedFile runningFile, Effects effects)
     {
         if (Goal.Node is not { } node) return EndWithReason(RoundResult.Refused, "the request names no node");
         if (Cluster.FindNode(node.Name) == node.Id)
@@ -25,8 +25,9 @@ internal sealed class NodeAdditionRound(ProcedureDependencies dependencies, Proc
 
         // Despite its name, Goal.OldKey is here the key file that the new node was given with its invitation.
         var invitationKey = Goal.OldKey;
-        if (running.KeyFiles is [var key, ..] && key != invitationKey)
+        if (runningFile.KeyFiles is [var currentKey, ..] && currentKey != invitationKey)
             return EndWithReason(RoundResult.Refused, $"the key has been replaced since {node.Name} was invited");
-        return EditAndSubmit(id => new EditInNode(id, running.Content, node, Goal.Zone), RoundResult.Refused, effects);
+        return EditAndSubmit(
+            id => new EditInNode(id, runningFile.Content, node, Goal.Zone), RoundResult.Refused, effects);
     }
 }

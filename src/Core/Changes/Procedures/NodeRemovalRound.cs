@@ -50,7 +50,7 @@ internal sealed class NodeRemovalRound(
         if (@event is RemovalLeaveEnded ended && ReferenceEquals(ended.Leave, _leaveCommand)) _leaveEnded = ended;
     }
 
-    protected override RoundResult? Run(ParsedFile running, Effects effects)
+    protected override RoundResult? Run(ParsedFile runningFile, Effects effects)
     {
         // If the configuration no longer has the node (Goal.Name), the revision is committed. The removal is complete
         // once all members use the new nodes and votes.
@@ -65,7 +65,7 @@ internal sealed class NodeRemovalRound(
 
         // Edit the node out of the cluster file. A check only validates the edited file; any other round commits it.
         _revisionResult ??=
-            EditAndSubmit(id => new EditOutNode(id, running.Content, Goal.Name), RoundResult.Blocked, effects);
+            EditAndSubmit(id => new EditOutNode(id, runningFile.Content, Goal.Name), RoundResult.Blocked, effects);
 
         // If the node is still present, this round is a check, which must check the leave too. Blocked means that the
         // validation has added objections to Remarks. The check goes on if the operator could force all of them.

@@ -93,21 +93,22 @@ internal sealed class ProcedureRequestHandler(ChangeContext context, ProcedureDr
     private ChangeDecided? AdvanceCall(Call call, Effects effects)
     {
         var request = call.Request;
-        var latest = driver.LatestProcedure;
-        var isAnyRunning = latest is { State: ProcedureState.Running };
+        var latestProcedure = driver.LatestProcedure;
+        var isAnyRunning = latestProcedure is { State: ProcedureState.Running };
         // A call begins to follow a procedure only while that is running, and then follows it to its end.
-        call.IsFollowing = IsRequestedBy(call, latest) && (call.IsFollowing || isAnyRunning);
+        call.IsFollowing = IsRequestedBy(call, latestProcedure) && (call.IsFollowing || isAnyRunning);
         call.HasEverFollowed |= call.IsFollowing;
-        if (call.IsFollowing && latest is not null) return latest.IsOpen ? null : CreateFinalAnswer(latest);
+        if (call.IsFollowing && latestProcedure is not null)
+            return latestProcedure.IsOpen ? null : CreateFinalAnswer(latestProcedure);
         var mustWaitForTurn = isAnyRunning || driver.IsStoring;
         if (mustWaitForTurn || !context.IsQuorate) return null;
 
         var procedure = CreateProcedure(request);
-        if (call.CheckRound is null or { IsOutdated: true } || !ReferenceEquals(call.ProcedureAtCheck, latest))
+        if (call.CheckRound is null or { IsOutdated: true } || !ReferenceEquals(call.ProcedureAtCheck, latestProcedure))
         {
             // A round that is given the node's components (Host.Stack) only checks the procedure, and changes nothing.
             call.CheckRound = driver.CreateRound(procedure, request.Host.Stack);
-            call.ProcedureAtCheck = latest;
+            call.ProcedureAtCheck = latestProcedure;
         }
         // A check that has ended was handled in an earlier step. It is repeated once the timer has discarded it.
         if (call.CheckRound.Result is not null) return null;

@@ -99,7 +99,7 @@ internal abstract class ProcedureRound(ProcedureDependencies dependencies, Proce
     /// <summary>
     /// Advances the round. Called after each step of the node until it returns a result other than null.
     /// </summary>
-    protected abstract RoundResult? Run(ParsedFile running, Effects effects);
+    protected abstract RoundResult? Run(ParsedFile runningFile, Effects effects);
 
     /// <summary>Makes the reason the first remark, and returns the given result.</summary>
     protected RoundResult EndWithReason(RoundResult result, string reason)

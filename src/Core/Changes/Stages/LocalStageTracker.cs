@@ -26,7 +26,7 @@ internal sealed class LocalStageTracker(ChangeContext context, RevisionFollower 
     private StageRecord _latestStage = new(NodeStage.Voter, Generation: 0, Revision: 0, Position: 0);
 
     // As a learner: the last answer sent, which lists the members with which this node has had a round trip.
-    private LearnerReport _lastLearnerReport = new(Position: 0, NodeSet.Empty);
+    private LearnerReport _lastLearnerAnswer = new(Position: 0, NodeSet.Empty);
     private bool _supportsStages;
 
     // Whether this incarnation started as a removed node.
@@ -137,9 +137,9 @@ internal sealed class LocalStageTracker(ChangeContext context, RevisionFollower 
         var maySenderBeBehind = report.Revision <= context.Revision || report.Revision < follower.NewestRevision;
         var isRemovalConfirmed = isComparableRemoval && context.IsStateCurrent;
         var isOutdatedRemoval = report.Stage == NodeStage.Removed && maySenderBeBehind && !isRemovalConfirmed;
-        var isOlderThanLast =
+        var isOlderThanLatestStage =
             (report.Revision, report.Position).CompareTo((_latestStage.Revision, _latestStage.Position)) < 0;
-        if (isOutdatedRemoval || isOlderThanLast) return;
+        if (isOutdatedRemoval || isOlderThanLatestStage) return;
         AdoptStage(report, effects);
         if (report.Stage == NodeStage.Learner && !_startedAsRemoved && !_isLeaving)
             AnswerAsLearner(from, report, effects);
@@ -163,13 +163,13 @@ internal sealed class LocalStageTracker(ChangeContext context, RevisionFollower 
     {
         // Position is the log position of the entry that made this node a learner. If it has changed, the node was
         // invited again, and the round trips are counted anew.
-        var reachedBefore = _lastLearnerReport.Position == report.Position ? _lastLearnerReport.Members : NodeSet.Empty;
+        var reachedBefore = _lastLearnerAnswer.Position == report.Position ? _lastLearnerAnswer.Members : NodeSet.Empty;
         // IsHeard means that the sender has received an earlier answer, which completes the round trip.
         var reached = report.IsHeard ? reachedBefore + from : reachedBefore;
-        _lastLearnerReport = new LearnerReport(report.Position, reached);
+        _lastLearnerAnswer = new LearnerReport(report.Position, reached);
         // Tell all reached members when the set has grown, and otherwise only answer the sender.
         var receivers = reached == reachedBefore ? NodeSet.Of(from) : reached;
-        effects.Send(receivers, _lastLearnerReport);
+        effects.Send(receivers, _lastLearnerAnswer);
     }
 
     /// <summary>

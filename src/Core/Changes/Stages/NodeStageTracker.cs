@@ -208,7 +208,7 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
     private void OnEntriesChanged(ClusterEntriesChanged changed, Effects effects)
     {
         if (changed.IsWhole) _entries.Clear();
-        List<Known> written = [];
+        List<Known> writtenEntries = [];
         foreach (var (key, value, position) in changed.Entries)
         {
             if (!key.StartsWith(StageEntry.Prefix, StringComparison.Ordinal)) continue;
@@ -224,25 +224,25 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
 
             var tracked = new Known(entry, position);
             _entries[key] = tracked;
-            written.Add(tracked);
+            writtenEntries.Add(tracked);
         }
 
         NodeContact[] outsiders =
             [.. from each in _entries.Values where each.Entry.Stage != NodeStage.Voter select each.Entry.Node];
-        RemovedNodeKey[] keys =
+        RemovedNodeKey[] removedNodeKeys =
         [
             .. from each in _entries.Values
                where !each.Entry.RetiredKey.Bytes.IsEmpty
                select new RemovedNodeKey(each.Entry.Node.Id, each.Entry.RetiredKey),
         ];
-        if (!outsiders.SequenceEqual(_outsiders) || !keys.SequenceEqual(_removedNodeKeys))
+        if (!outsiders.SequenceEqual(_outsiders) || !removedNodeKeys.SequenceEqual(_removedNodeKeys))
         {
             _outsiders = outsiders;
-            _removedNodeKeys = keys;
+            _removedNodeKeys = removedNodeKeys;
             UpdateReachableOutsiders(effects);
         }
 
-        foreach (var each in written) ProbeLearner(each, effects);
+        foreach (var each in writtenEntries) ProbeLearner(each, effects);
     }
 
     /// <summary>

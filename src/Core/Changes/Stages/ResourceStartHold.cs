@@ -42,7 +42,7 @@ internal sealed class ResourceStartHold(ChangeContext context, RevisionFollower 
     private bool _hasStateBeenCurrent;
 
     // Whether HasFinishedWithStoredRevision has been true, so that the stored revision no longer holds back starts.
-    private bool _hasAppliedStoredRevision;
+    private bool _isDoneWithStoredRevision;
 
     // Whether starts are held, as last reported.
     private bool _isHeld;
@@ -78,14 +78,14 @@ internal sealed class ResourceStartHold(ChangeContext context, RevisionFollower 
         if (!_activeRemovedNodes.IsEmpty)
             _activeRemovedNodes =
                 (_activeRemovedNodes - context.Configuration.AllNodes).Where(node => now < _activeUntil[node.Index]);
-        _hasAppliedStoredRevision |= _hasStateBeenCurrent && HasFinishedWithStoredRevision();
+        _isDoneWithStoredRevision |= _hasStateBeenCurrent && HasFinishedWithStoredRevision();
         var isWaitingForRemovedNodes = !_activeRemovedNodes.IsEmpty || now < _listenForRemovedNodesUntil;
         if (isWaitingForRemovedNodes && _timerId == 0)
         {
             _timerId = context.NextId();
             effects.After(context.Configuration.Timing.Heartbeat, new ChangeTimer(_timerId));
         }
-        var isWaitingForRevision = _hasStateBeenCurrent && !_hasAppliedStoredRevision;
+        var isWaitingForRevision = _hasStateBeenCurrent && !_isDoneWithStoredRevision;
         var isHeld = isWaitingForRemovedNodes || isWaitingForRevision;
         if (isHeld != _isHeld) effects.Raise(new StartsHeld(isHeld));
         _isHeld = isHeld;

@@ -35,8 +35,8 @@ internal sealed class StrangerAdmission(ChangeContext context, NodeStageTracker 
             case ChangeTimer timer when timer.Id == _timerId:
                 stages.AcceptStrangers(ShouldAcceptStrangers, effects);
                 break;
-            case OutsiderHeard received when ShouldAcceptStrangers && IsNewMember(received):
-                OnNewMember(received.Node, effects);
+            case OutsiderHeard received when ShouldAcceptStrangers && IsTrustworthyStranger(received):
+                TrustStranger(received.Node, effects);
                 break;
         }
     }
@@ -61,7 +61,7 @@ internal sealed class StrangerAdmission(ChangeContext context, NodeStageTracker 
         stages.AcceptStrangers(accepts: false, effects);
     }
 
-    private void OnNewMember(NodeId node, Effects effects)
+    private void TrustStranger(NodeId node, Effects effects)
     {
         TrustedNodes += node;
         effects.Raise(new StrangerTrusted(node));
@@ -73,15 +73,17 @@ internal sealed class StrangerAdmission(ChangeContext context, NodeStageTracker 
     /// Whether the sender shows that it was added after its removal, or has no tombstone and belongs to this cluster
     /// and generation.
     /// </summary>
-    private bool IsNewMember(OutsiderHeard received) => (received.Message, stages.FindEntry(received.Node)) switch
-    {
-        // A removed node counts if a revision after the one that removed it has added it again.
-        (AddedAgain added, { Stage: NodeStage.Removed } tombstone) => added.Revision > tombstone.Revision,
-        // A node without an entry, or a learner that was never removed, counts if its heartbeat matches this cluster.
-        (Heartbeat heartbeat, null or { Stage: NodeStage.Learner, WasRemoved: false }) =>
-            heartbeat.Level >= FeatureLevel.Strangers && context.Cluster is { } cluster
-            && heartbeat.History?.Cluster == cluster.Id
-            && (heartbeat.Generation?.Number ?? 0) == context.GenerationNumber,
-        _ => false,
-    };
+    private bool IsTrustworthyStranger(OutsiderHeard received) =>
+        (received.Message, stages.FindEntry(received.Node)) switch
+        {
+            // A removed node counts if a revision after the one that removed it has added it again.
+            (AddedAgain added, { Stage: NodeStage.Removed } tombstone) => added.Revision > tombstone.Revision,
+            // A node without an entry, or a learner that was never removed, counts if its heartbeat matches this
+            // cluster.
+            (Heartbeat heartbeat, null or { Stage: NodeStage.Learner, WasRemoved: false }) =>
+                heartbeat.Level >= FeatureLevel.Strangers && context.Cluster is { } cluster
+                && heartbeat.History?.Cluster == cluster.Id
+                && (heartbeat.Generation?.Number ?? 0) == context.GenerationNumber,
+            _ => false,
+        };
 }

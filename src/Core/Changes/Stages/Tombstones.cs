@@ -19,7 +19,7 @@ namespace Ocf.Changes;
 /// the node nor notice that it is still active.
 /// </para>
 /// </remarks>
-internal sealed class Tombstones(ChangeContext context, RevisionFollower follower, NodeStageTracker stages)
+internal sealed class Tombstones(ChangeContext context, RevisionFollower revisionFollower, NodeStageTracker stages)
 {
     private static readonly FindingKind RemovedNodeHasKeyFinding = new(
         "removed-node-has-key", "the removed node {peer} still has the cluster key",
@@ -47,7 +47,7 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
     /// Whether this class needs the cluster file that is in force. The file lists the keys in use, and so tells whether
     /// a removed node still has one of them.
     /// </summary>
-    public bool NeedsFile => UnwipedEntries.Any();
+    public bool NeedsClusterFile => UnwipedEntries.Any();
 
     /// <summary>
     /// A notice for each removed node that may have a key in use. If its tombstone names no key file, the node's key is
@@ -55,7 +55,8 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
     /// </summary>
     public IEnumerable<Finding> Notices =>
         from entry in UnwipedEntries
-        where follower.RunningFile is { } running && (entry.KeyFile == "" || running.KeyFiles.Contains(entry.KeyFile))
+        where revisionFollower.RunningFile is { } running
+            && (entry.KeyFile == "" || running.KeyFiles.Contains(entry.KeyFile))
         let isNameInUseAgain = context.Configuration.FindNode(entry.Node.Name) is not null
         select (isNameInUseAgain ? SameNameMachineHasKeyFinding : RemovedNodeHasKeyFinding).About(entry.Node.Name);
 
@@ -127,7 +128,7 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
         var stoodDownNodes = _nodesToAcknowledge;
         _nodesToAcknowledge = NodeSet.Empty;
         // Forget a cached key if its file name is in use again, because the file now holds a later key.
-        foreach (var file in follower.RunningFile?.KeyFiles ?? []) _retiredKeys.Remove(file);
+        foreach (var file in revisionFollower.RunningFile?.KeyFiles ?? []) _retiredKeys.Remove(file);
         foreach (var (entry, position) in stages.Tombstones)
         {
             var updated = ComputeUpdatedEntry(entry, stoodDownNodes, effects);
@@ -158,7 +159,7 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
             updated = updated with { RetiredKey = GetOrStartReadingRetiredKey(entry.KeyFile, effects) };
 
         // The tombstone of a node that an earlier release removed names no key file, so assume the current one.
-        if (entry.KeyFile == "" && follower.RunningFile?.KeyFiles is [var currentKeyFile, ..])
+        if (entry.KeyFile == "" && revisionFollower.RunningFile?.KeyFiles is [var currentKeyFile, ..])
             updated = updated with { KeyFile = currentKeyFile };
         return updated;
     }
@@ -167,7 +168,7 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
     private bool LacksRetiredKey(StageEntry entry)
     {
         if (entry is not { Stage: NodeStage.Removed, Tombstone: TombstoneState.Open, KeyFile: not "" }) return false;
-        var isKeyReplaced = follower.RunningFile is { } running && !running.KeyFiles.Contains(entry.KeyFile);
+        var isKeyReplaced = revisionFollower.RunningFile is { } running && !running.KeyFiles.Contains(entry.KeyFile);
         return isKeyReplaced && entry.RetiredKey.Bytes.IsEmpty;
     }
 

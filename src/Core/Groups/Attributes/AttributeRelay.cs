@@ -122,7 +122,7 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
     /// <summary>
     /// Whether a remote node may have this command relayed. It may only change a single attribute.
     /// </summary>
-    internal static bool MayBeRelayed(StateCommand command)
+    internal static bool IsRelayable(StateCommand command)
     {
         // Require at most one condition, no idempotency key (Once), and exactly one action, without binary data.
         if (command is not { Conditions.Count: <= 1, Once: "", Actions: [{ Data.Bytes.Length: 0 } action] })
@@ -226,7 +226,7 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
     private void Submit(NodeId from, CommandRelayed request, ulong expectedMarkerRevision, Effects effects)
     {
         Invariant.That(_coordinatedView is not null && _coordinatedView.Remotes.Contains(from));
-        if (!MayBeRelayed(request.Command))
+        if (!IsRelayable(request.Command))
         {
             effects.Send(
                 from, new RelayedCommandDone(request.View, request.Number, new(StateOutcome.Invalid, Revision: 0)));

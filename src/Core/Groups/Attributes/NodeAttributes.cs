@@ -81,7 +81,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private readonly SortedDictionary<string, ulong> _registeredIncarnations = new(StringComparer.Ordinal);
 
     // On the coordinator: the event to report again once all remote nodes have registered their boot; else null.
-    private StateCurrent? _reportAwaitingRemotes;
+    private StateCurrent? _stateCurrentAwaitingRemotes;
 
     // Whether this member may lack changes from before its view.
     private bool _isCatchingUp;
@@ -240,7 +240,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private void ReportCurrent(StateCurrent current, Effects effects)
     {
         var unregistered = FindUnregisteredRemotes();
-        _reportAwaitingRemotes = unregistered.IsEmpty ? null : current;
+        _stateCurrentAwaitingRemotes = unregistered.IsEmpty ? null : current;
         var reported = unregistered.IsEmpty
             ? current
             : current with { HaveJoinersCaughtUp = false, CatchingUp = current.CatchingUp | unregistered };
@@ -313,11 +313,11 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         {
             var isVisible = name.Scope != AttributeName.Transient
                 || (configuration.FindNode(name.Owner) is { } node && present.Contains(node));
-            if (isVisible) Put(name, value);
+            if (isVisible) SetOrRemove(name, value);
         }
 
         foreach (var change in _pendingChanges.All.Where(each => each.Name.Owner == _selfName))
-            Put(change.Name, change.Value);
+            SetOrRemove(change.Name, change.Value);
         foreach (var node in configuration.AllNodes)
         foreach (var (key, value) in configuration.Nodes[node.Index].Attributes)
         {
@@ -327,7 +327,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
 
         return values.Values;
 
-        void Put(AttributeName name, string? value)
+        void SetOrRemove(AttributeName name, string? value)
         {
             if (value is null) values.Remove(name.Key);
             else values[name.Key] = new ListedAttribute(name, value);
@@ -467,7 +467,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     /// Returns how long the report of a committed change is held back to wait for related changes; null for not at
     /// all. Changes that this node is catching up on are already old, so they are not held back.
     /// </summary>
-    private TimeSpan? QuietPeriodOf(AttributeName name) => _isCatchingUp ? null : LiveQuietPeriodOf(name);
+    private TimeSpan? GetQuietPeriod(AttributeName name) => _isCatchingUp ? null : GetQuietPeriodOfNewChange(name);
 
     /// <summary>
     /// Returns the quiet period for a change that has just been committed. If this node has a dampened change of the
@@ -475,7 +475,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     /// commit, so a wait of one token lets all the changes be reported together (scenario
     /// <c>a-dampened-attribute-that-changes-on-all-nodes-moves-nothing</c>).
     /// </summary>
-    private TimeSpan? LiveQuietPeriodOf(AttributeName name)
+    private TimeSpan? GetQuietPeriodOfNewChange(AttributeName name)
     {
         if (name.Name == RoutersAttribute) return RoutersQuietPeriod;
         var ownChange = _pendingChanges.Find((name with { Owner = _selfName }).Key);
@@ -486,7 +486,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private bool TryHold(Instant now, AttributeName name, Effects effects)
     {
         _debouncer ??= new();
-        return _debouncer.TryHold(now, name, QuietPeriodOf(name), effects);
+        return _debouncer.TryHold(now, name, GetQuietPeriod(name), effects);
     }
 
     /// <summary>
@@ -541,7 +541,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
                 new AttributesChanged(values, changed.IsWhole, changed.IsCurrent) { Generation = _generation });
 
         // These entries may have registered the last remote node for which the coordinator was waiting.
-        if (_reportAwaitingRemotes is { } current && current.View == _view?.Id && FindUnregisteredRemotes().IsEmpty)
+        if (_stateCurrentAwaitingRemotes is { } current && current.View == _view?.Id
+            && FindUnregisteredRemotes().IsEmpty)
             ReportCurrent(current, effects);
         // Correct the disk attribute if it differs from the measurement. An earlier incarnation may have set it for a
         // disk that has room now, or renewing the boot may have removed it although the disk is still short of room.

@@ -58,7 +58,7 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
             case AttributesRelayed relayed when relayed.View == _view?.Id && relayed.Number == _receivedPages + 1:
                 OnPageReceived(relayed, effects);
                 break;
-            case ComponentCommand command when AttributeRelay.MayBeRelayed(command.Command):
+            case ComponentCommand command when AttributeRelay.IsRelayable(command.Command):
                 OnComponentCommand(command, effects);
                 break;
             case RelayedCommandDone done

@@ -60,11 +60,11 @@ internal sealed class CyclicBarrier(StateEditor state, string key)
     }
 
     /// <summary>Handles a party's request to enter. Its <c>Arrival</c> is set for as long as it waits.</summary>
-    protected override void OnRequest(Party worker, Payload data)
+    protected override void OnRequest(Party sender, Payload data)
     {
-        Invariant.That(worker.IsOpen && worker.Call.Node == State.Caller.Node);
+        Invariant.That(sender.IsOpen && sender.Call.Node == State.Caller.Node);
         var arrival = data.Unpack<BarrierArrival>();
-        if (worker.Data.Arrival is not null)
+        if (sender.Data.Arrival is not null)
         {
             Refuse(RefusalReason.Busy, "this party has entered the barrier already");
         }
@@ -74,35 +74,35 @@ internal sealed class CyclicBarrier(StateEditor state, string key)
         }
         else
         {
-            worker.Data = new PartyEntry(arrival, State.Caller, State.Revision);
-            SetTimer(worker, arrival.Timeout);
+            sender.Data = new PartyEntry(arrival, State.Caller, State.Revision);
+            SetTimer(sender, arrival.Timeout);
         }
     }
 
-    protected override void OnCancel(Party worker, ulong requestNumber)
+    protected override void OnCancel(Party party, ulong requestNumber)
     {
-        if (worker.Data.Request.Number == requestNumber)
-            EndWait(worker, CreateAnswer(BarrierOutcome.Withdrawn, worker));
+        if (party.Data.Request.Number == requestNumber)
+            EndWait(party, CreateAnswer(BarrierOutcome.Withdrawn, party));
     }
 
     /// <summary>
     /// Handles the end of a party's timeout or, if <paramref name="areNodesOff"/>, the report to the accuser that the
     /// condemned nodes are off.
     /// </summary>
-    protected override void OnTimer(Party party, bool areNodesOff)
+    protected override void OnTimer(Party voter, bool areNodesOff)
     {
-        Invariant.That(party.Data.Arrival is not null && (!areNodesOff || party.Id == Head.Accuser));
-        var timeoutAction = party.Data.Arrival.OnTimeout;
+        Invariant.That(voter.Data.Arrival is not null && (!areNodesOff || voter.Id == Head.Accuser));
+        var timeoutAction = voter.Data.Arrival.OnTimeout;
         var stragglers = Stragglers;
         if (areNodesOff)
         {
-            OnStragglersFenced(party);
+            OnStragglersFenced(voter);
         }
         else if (timeoutAction == BarrierTimeout.Withdraw)
         {
-            EndWait(party, CreateAnswer(BarrierOutcome.Withdrawn, party, stragglers));
+            EndWait(voter, CreateAnswer(BarrierOutcome.Withdrawn, voter, stragglers));
         }
-        else if (timeoutAction == BarrierTimeout.Break || party.Id == Head.Accuser)
+        else if (timeoutAction == BarrierTimeout.Break || voter.Id == Head.Accuser)
         {
             // For the accuser, the timer means that the fencing has taken too long.
             BreakBarrier(BarrierOutcome.TimedOut, stragglers);
@@ -110,26 +110,26 @@ internal sealed class CyclicBarrier(StateEditor state, string key)
         else if (!Head.Condemned.IsEmpty)
         {
             // Another party has already requested the fencing, so wait for its result.
-            SetTimer(party, FenceTimeout);
+            SetTimer(voter, FenceTimeout);
         }
         else
         {
-            RequestFencing(party, stragglers);
+            RequestFencing(voter, stragglers);
         }
     }
 
-    protected override void OnMembersGone(IReadOnlyList<Party> goneParties, bool hasDied)
+    protected override void OnMembersGone(IReadOnlyList<Party> goneMembers, bool hasDied)
     {
-        Invariant.That(goneParties.All(party => !party.IsOpen));
-        foreach (var party in goneParties) RemoveSession(party);
+        Invariant.That(goneMembers.All(party => !party.IsOpen));
+        foreach (var party in goneMembers) RemoveSession(party);
         // Condemned nodes are expected to die, so they do not count as a loss.
-        var lost = NodesOf(goneParties) - Head.Condemned;
+        var lost = NodesOf(goneMembers) - Head.Condemned;
         if (!hasDied || lost.IsEmpty) return;
         if (Head.Rules.OnLoss == PartyLoss.Break) BreakBarrier(BarrierOutcome.PartyLost, lost);
         if (Head.Rules.OnLoss != PartyLoss.Shrink) return;
         // Lower the required count by the lost parties, but not below the number of parties that remain. If the count
         // is 3, losing one of three parties lowers it to 2, whereas losing one of four leaves it at 3.
-        var countWithoutLostParties = Head.Count - goneParties.Count;
+        var countWithoutLostParties = Head.Count - goneMembers.Count;
         var shrunkCount = Math.Min(Head.Count, Math.Max(countWithoutLostParties, Members.Count));
         var nodesWithoutParties = lost - NodesOf(Members);
         Head = Head with { Count = shrunkCount, Nodes = Head.Nodes - nodesWithoutParties };

@@ -70,8 +70,8 @@ internal sealed class RevisionEntries
         if (partCount > 1)
             for (var i = 0; i < partCount; i++)
                 yield return new(StateActionKind.Set, PartKeyOf(number, i), PartOf(text, i));
-        var head = partCount > 1 ? PartCountPrefix + partCount.ToString(CultureInfo.InvariantCulture) : text;
-        yield return new(StateActionKind.Set, ConfigurationChanges.KeyOf(number), head);
+        var headValue = partCount > 1 ? PartCountPrefix + partCount.ToString(CultureInfo.InvariantCulture) : text;
+        yield return new(StateActionKind.Set, ConfigurationChanges.KeyOf(number), headValue);
     }
 
     /// <summary>Applies the write or the removal of an entry of the replicated state.</summary>
@@ -89,12 +89,12 @@ internal sealed class RevisionEntries
     /// <summary>Returns a revision with its whole text, which is joined from its parts if necessary.</summary>
     public AgreedText Read(ulong number)
     {
-        var head = ValueOf(ConfigurationChanges.KeyOf(number));
-        if (!head.StartsWith(PartCountPrefix, StringComparison.Ordinal)) return new(number, head);
-        var countText = head.AsSpan(PartCountPrefix.Length);
+        var headValue = ValueOf(ConfigurationChanges.KeyOf(number));
+        if (!headValue.StartsWith(PartCountPrefix, StringComparison.Ordinal)) return new(number, headValue);
+        var countText = headValue.AsSpan(PartCountPrefix.Length);
         var hasCount = int.TryParse(countText, NumberStyles.None, CultureInfo.InvariantCulture, out var partCount);
         // A malformed count is returned as the text itself.
-        if (!hasCount || partCount > MaxParts) return new(number, head);
+        if (!hasCount || partCount > MaxParts) return new(number, headValue);
         return new(number, string.Concat(Enumerable.Range(0, partCount).Select(i => ValueOf(PartKeyOf(number, i)))));
     }
 

@@ -106,7 +106,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         switch (input.Event)
         {
             case ItemsDue:
-                OnItemsDue(effects);
+                OnSendTimer(effects);
                 break;
             case JoinGroup join:
                 OnJoinGroup(join, effects);
@@ -115,7 +115,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
                 OnSayInGroup(say, effects);
                 break;
             case RestDue due:
-                OnRestDue(due, effects);
+                OnLongMessageTimer(due, effects);
                 break;
             case ActInGroup act:
                 OnActInGroup(act, effects);
@@ -164,7 +164,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     }
 
     /// <summary>Handles the timer that checks whether a client still sends the rest of its long message.</summary>
-    private void OnRestDue(RestDue due, Effects effects)
+    private void OnLongMessageTimer(RestDue due, Effects effects)
     {
         _clients.Senders.OnLongMessageTimer(due, effects);
         if (_outgoing.HasUnsent) ScheduleSend(effects);
@@ -198,7 +198,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     }
 
     /// <summary>Handles the timer of <see cref="ScheduleSend"/>: sends what is ready, and resumes delivery.</summary>
-    private void OnItemsDue(Effects effects)
+    private void OnSendTimer(Effects effects)
     {
         Invariant.That(_isSendScheduled);
         _isSendScheduled = false;
@@ -228,7 +228,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         var view = _flush?.View ?? _turns?.View;
         // A message of another view needs no check, because the handlers ignore it.
         if (view is null || OrderMessageValidator.ViewOf(message) != view.Id) return true;
-        if (!OrderMessageValidator.MaySend(from, message, _self, view))
+        if (!OrderMessageValidator.IsSenderAllowed(from, message, _self, view))
         {
             effects.ReportInvalid(from, message);
             return false;
@@ -282,10 +282,10 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     {
         var view = flush.View;
         var previousStream = _stream;
-        var together = flush.NodesFromSameView;
-        Invariant.That(view.Id.CompareTo(previousStream.Id.View) > 0 && together.Contains(_self));
+        var nodesFromSameView = flush.NodesFromSameView;
+        Invariant.That(view.Id.CompareTo(previousStream.Id.View) > 0 && nodesFromSameView.Contains(_self));
         Invariant.That(flush.IsFlushed);
-        _clients.EndView(together);
+        _clients.EndView(nodesFromSameView);
         // The group may have lost its quorum with this view. Hold back the clients' answers until that is decided, so
         // that they learn of the loss before they receive the remaining messages.
         if (_stream.Delivered < _stream.Received) _clients.Deliveries.HoldAnswers();
@@ -293,8 +293,8 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         _flush = null;
         _stream = new ItemStream(OrderId.Of(view));
         _turns = new TurnProtocol(_self, view, _stream, _outgoing);
-        effects.Raise(new OrderBegun(view, previousStream.Id, previousStream.Delivered, together));
-        _clients.BeginView(view, together, effects);
+        effects.Raise(new OrderBegun(view, previousStream.Id, previousStream.Delivered, nodesFromSameView));
+        _clients.BeginView(view, nodesFromSameView, effects);
         ScheduleSend(effects);
     }
 

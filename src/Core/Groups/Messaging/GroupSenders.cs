@@ -54,9 +54,9 @@ internal sealed class GroupSenders(
         for (var i = 0; i < request.Messages.Count; i++)
         {
             var content = request.Messages[i];
-            var isRest = subscription is { IsSendingLongMessage: true };
+            var continuesLongMessage = subscription is { IsSendingLongMessage: true };
             // IsPart means that more of the message follows, which is possible only for a request's last message.
-            var isPart = request.IsPart && i == request.Messages.Count - 1;
+            var hasMoreParts = request.IsPart && i == request.Messages.Count - 1;
             var item = new GroupItem(
                 GroupItemKind.Said,
                 request.Group,
@@ -64,14 +64,14 @@ internal sealed class GroupSenders(
                 Number: 0,
                 content,
                 request.IsSafe,
-                isPart,
-                IsRest: isRest,
+                hasMoreParts,
+                IsRest: continuesLongMessage,
                 Process: process,
                 Quorum: quorumCheck.GetValueOrDefault());
             outgoing.Add(item, pendingSend);
             if (subscription is null) continue;
             var bytesSoFar = (subscription.UnfinishedMessage?.Bytes ?? 0) + content.Bytes.Length;
-            subscription.UnfinishedMessage = isPart ? (pendingSend, bytesSoFar) : null;
+            subscription.UnfinishedMessage = hasMoreParts ? (pendingSend, bytesSoFar) : null;
         }
 
         Invariant.That(request.IsPart == subscription is { IsSendingLongMessage: true });

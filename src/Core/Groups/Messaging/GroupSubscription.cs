@@ -16,7 +16,7 @@ namespace Ocf.Groups;
 /// that one answer carries many.
 /// Separately, all answers can be held during a view change, so that a loss of quorum is reported before the messages.
 /// </remarks>
-internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGroup join, ComponentContext node)
+internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGroup join, ComponentContext context)
 {
     /// <summary>The size at which an answer is full, in bytes.</summary>
     private const int MaxAnswerBytes = 256 << 10;
@@ -156,7 +156,7 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
     {
         Invariant.That(view.Contains(id.Node));
         if (!join.WantsViews) return;
-        string[] nodes = [.. view.Members.Select(member => node.Configuration.NameOf(member.Node))];
+        string[] nodes = [.. view.Members.Select(member => context.Configuration.NameOf(member.Node))];
         Send(new GroupViewBegins(view.Id.Packed, nodes), effects);
     }
 
@@ -247,5 +247,5 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
 
     private MemberJoined DescribeMember(
         ProgramCall member, Payload text, ProgramProcess? process, bool wasThere) => new(
-        member, node.Configuration.NameOf(member.Node), Encoding.UTF8.GetString(text.Bytes.Span), wasThere, process);
+        member, context.Configuration.NameOf(member.Node), Encoding.UTF8.GetString(text.Bytes.Span), wasThere, process);
 }

@@ -41,7 +41,7 @@ internal static class OrderMessageValidator
     /// Whether the sender is a member and has the role that the message needs. A batch may hold only the sender's own
     /// items.
     /// </summary>
-    public static bool MaySend(NodeId from, Message message, NodeId to, View view) =>
+    public static bool IsSenderAllowed(NodeId from, Message message, NodeId to, View view) =>
         view.Contains(from) && message switch
         {
             ItemsOrdered batch => AreAllItemsFrom(from, view.IncarnationOf(from), batch.Items),

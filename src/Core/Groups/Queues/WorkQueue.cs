@@ -61,7 +61,7 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
     /// unpacking most messages of a long queue: one that is unchanged since its creation was never given to a worker.
     /// </summary>
     public static bool HasFailed(StateEntry message) => message.Changed != message.Created
-        && (GetKeyFromSection(message).StartsWith(FailedSection) || message.Data.Unpack<QueuedEntry>().IsFailing);
+        && (GetSectionAndNumber(message).StartsWith(FailedSection) || message.Data.Unpack<QueuedEntry>().IsFailing);
 
     public StateResult Put(string text, QueuedEntry entry)
     {
@@ -145,21 +145,21 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
         SendAnswer(worker.Call, new QueueTold(Head.Length));
     }
 
-    protected override void OnRequest(Worker worker, Payload data)
+    protected override void OnRequest(Worker sender, Payload data)
     {
         // The worker either finishes its message, or asks for the next one, which gives back any that it still holds.
-        Invariant.That(worker.Data.Wish is not null || worker.Data.Message == "");
-        if (data.Unpack<WorkerAct>().Finished is { } token) Finish(worker, token);
-        else if (IsWaitingForMessage(worker)) Refuse(RefusalReason.Busy, "the worker waits for a message already");
-        else RequeueHeldMessage(worker, new WorkerEntry(Wish: State.Caller, Since: State.Revision));
+        Invariant.That(sender.Data.Wish is not null || sender.Data.Message == "");
+        if (data.Unpack<WorkerAct>().Finished is { } token) Finish(sender, token);
+        else if (IsWaitingForMessage(sender)) Refuse(RefusalReason.Busy, "the worker waits for a message already");
+        else RequeueHeldMessage(sender, new WorkerEntry(Wish: State.Caller, Since: State.Revision));
     }
 
-    protected override void OnCancel(Worker worker, ulong requestNumber)
+    protected override void OnCancel(Worker party, ulong requestNumber)
     {
         // Ignore the cancellation of any request but the worker's current one.
-        if (worker.Data.Wish?.Number != requestNumber) return;
+        if (party.Data.Wish?.Number != requestNumber) return;
         // If a message was assigned before the cancellation arrived, the client has not seen it. Undo that attempt.
-        if (FindMessageIfAttemptsCount(worker) is { } message)
+        if (FindMessageIfAttemptsCount(party) is { } message)
         {
             var entry = message.Data.Unpack<QueuedEntry>();
             // At a lower protocol level the attempt stays in the total, and is only marked as not counting.
@@ -168,12 +168,12 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
                 : entry with { Attempts = entry.Attempts - 1 };
             UpdateMessage(message, withoutAttempt);
         }
-        worker.Data = new WorkerEntry();
+        party.Data = new WorkerEntry();
     }
 
-    protected override void OnMembersGone(IReadOnlyList<Worker> goneParties, bool hasDied)
+    protected override void OnMembersGone(IReadOnlyList<Worker> goneMembers, bool hasDied)
     {
-        foreach (var worker in goneParties) RequeueHeldMessage(worker, new WorkerEntry());
+        foreach (var worker in goneMembers) RequeueHeldMessage(worker, new WorkerEntry());
     }
 
     /// <summary>Removes closed sessions, and assigns messages to the workers that have waited longest.</summary>
@@ -190,11 +190,11 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
     private static bool IsWaitingForMessage(Worker worker) => worker.Data is { Wish: not null, Message: "" };
 
     /// <summary>Returns the end of a message's key, which begins with the name of its section.</summary>
-    private static ReadOnlySpan<char> GetKeyFromSection(StateEntry message) =>
+    private static ReadOnlySpan<char> GetSectionAndNumber(StateEntry message) =>
         message.Key.AsSpan(message.Key.IndexOf(StateTopic.Separator) + 1);
 
     /// <summary>Whether a message is in the section of a priority, whose name is a digit.</summary>
-    private static bool IsInActiveSection(StateEntry message) => char.IsAsciiDigit(GetKeyFromSection(message)[0]);
+    private static bool IsInActiveSection(StateEntry message) => char.IsAsciiDigit(GetSectionAndNumber(message)[0]);
 
     /// <summary>
     /// Returns the messages that can be assigned, in delivery order. The list ends at the first message with strict

@@ -40,15 +40,16 @@ internal static class AttemptDisks
 
         // Start with the current disks of the nodes in this vote, and then lower them to those of the attempts.
         var currentVote = reports[0].Nodes;
-        var nodesWithDisk = currentVote.Nodes; // The nodes whose entry in 'disks' is set.
+        var nodesWithEntry = currentVote.Nodes; // The nodes whose entry in 'disks' is set.
         foreach (var report in reports) disks[report.From.Index] = report.Disk;
         foreach (var report in reports)
         {
             foreach (var node in GetAttemptNodes(report))
             {
                 var recordedDisk = GetRecordedDisk(node, report);
-                if (!nodesWithDisk.Contains(node) || recordedDisk < disks[node.Index]) disks[node.Index] = recordedDisk;
-                nodesWithDisk += node;
+                if (!nodesWithEntry.Contains(node) || recordedDisk < disks[node.Index])
+                    disks[node.Index] = recordedDisk;
+                nodesWithEntry += node;
             }
         }
 

@@ -308,7 +308,8 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
         var lastPrimaries =
             reports.Select(report => report.Last).Where(primary => primary.Number == lastPrimary.Number).Distinct();
         // IsContinuedBy tests whether the given nodes include a majority of the primary.
-        return unresolved.Concat(lastPrimaries).All(primary => primary.IsContinuedBy(GetAwareNodes(primary, reports)));
+        return unresolved.Concat(lastPrimaries)
+            .All(primary => primary.IsContinuedBy(GetNodesAwareOf(primary, reports)));
     }
 
     /// <summary>
@@ -332,7 +333,7 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
     private static bool IsRefuted(GroupPrimary attempt, List<PrimaryKnown> reports)
     {
         Invariant.That(attempt.Number > 0, attempt.Number);
-        var unawareNodes = attempt.Nodes - GetAwareNodes(attempt, reports);
+        var unawareNodes = attempt.Nodes - GetNodesAwareOf(attempt, reports);
 
         // Some of the attempt's nodes are absent or do not know it. If such a node is present and has not lost its
         // memory, then it never persisted the attempt, so the attempt cannot have succeeded.
@@ -365,7 +366,7 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
     /// a missing voter could know more.
     /// </para>
     /// </summary>
-    private static NodeSet GetAwareNodes(GroupPrimary primary, List<PrimaryKnown> reports)
+    private static NodeSet GetNodesAwareOf(GroupPrimary primary, List<PrimaryKnown> reports)
     {
         var nodes = NodeSet.Empty;
         // All reports belong to the same vote, so any of them has its nodes.

@@ -37,7 +37,7 @@ public sealed class GroupQuorum : IComponent
 
     // By group with members: the last GroupNodesChanged event. Its Nodes property has two parts: the position of the
     // change in the total order, and the set of nodes that have members of the group (Nodes.Nodes).
-    private readonly SortedDictionary<string, GroupNodesChanged> _groups = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, GroupNodesChanged> _lastChangeByGroup = new(StringComparer.Ordinal);
 
     // By group: the state of its dynamic voting. It is kept even after the group's last member has left.
     private readonly SortedDictionary<string, DynamicVoting> _votingByGroup = new(StringComparer.Ordinal);
@@ -51,7 +51,7 @@ public sealed class GroupQuorum : IComponent
     private View? _view;
 
     // The first view whose protocol level has the guards against lost disks; null before that view.
-    private ViewId? _guardedSince;
+    private ViewId? _firstGuardedView;
 
     // The highest key of a PrimaryRecord so far. Each group's record on disk has its own.
     private ulong _lastRecordKey;
@@ -125,7 +125,7 @@ public sealed class GroupQuorum : IComponent
                 break;
         }
 
-        Invariant.That(_decisions.Count <= _groups.Count, _decisions.Count, _groups.Count);
+        Invariant.That(_decisions.Count <= _lastChangeByGroup.Count, _decisions.Count, _lastChangeByGroup.Count);
     }
 
     private void OnStarted(Started started, Effects effects)
@@ -144,8 +144,8 @@ public sealed class GroupQuorum : IComponent
         {
             // Tried lists the attempts to form a primary. The previous incarnation may have seen the last one succeed
             // without recording that, so this node must not testify that the attempt failed.
-            var lastTried = record.Tried is [.., var last] ? last.Number : 0;
-            _votingByGroup.Add(record.Group, new DynamicVoting(_self, record, lastTried));
+            var lastAttemptNumber = record.Tried is [.., var last] ? last.Number : 0;
+            _votingByGroup.Add(record.Group, new DynamicVoting(_self, record, lastAttemptNumber));
             // A record's Number is its key on disk, and not the number of a primary.
             _lastRecordKey = Math.Max(_lastRecordKey, record.Number);
         }
@@ -172,7 +172,7 @@ public sealed class GroupQuorum : IComponent
     {
         Invariant.That(_configuration.MemberNodes.Contains(view.Nodes), _configuration.MemberNodes, view.Nodes);
         _view = view;
-        if (view.Level >= FeatureLevel.PrimaryGuards) _guardedSince ??= view.Id;
+        if (view.Level >= FeatureLevel.PrimaryGuards) _firstGuardedView ??= view.Id;
         // WentBack holds the members whose stores were rolled back to an older copy.
         if (view.WentBack.Contains(_self)) ForgetPrimaries(effects);
         if (view.Level >= FeatureLevel.ProcessGroups) _forgottenGroups.OnViewInstalled(view, effects);
@@ -181,7 +181,7 @@ public sealed class GroupQuorum : IComponent
         // replacement. Announce the known primaries, from which such a node learns what it has forgotten
         // (scenario `a-group-survives-a-new-disk-before-the-first-quorum`).
         var areAllNewcomers = view.Newcomers == view.Nodes;
-        if (_guardedSince is not null && areAllNewcomers)
+        if (_firstGuardedView is not null && areAllNewcomers)
             foreach (var voting in _votingByGroup.Values)
                 voting.AnnouncePrimary(view.Nodes - _self, effects);
 
@@ -223,7 +223,7 @@ public sealed class GroupQuorum : IComponent
         var nodesWithMembers = changed.Nodes.Nodes;
         if (nodesWithMembers.IsEmpty)
         {
-            _groups.Remove(changed.Group);
+            _lastChangeByGroup.Remove(changed.Group);
             _decisions.Remove(changed.Group);
             // Beginning a vote without nodes makes any attempt in progress fail.
             _votingByGroup.GetValueOrDefault(changed.Group)?.Begin(
@@ -234,8 +234,9 @@ public sealed class GroupQuorum : IComponent
         // Under dynamic voting, if the group has lost no node, then no other nodes can form a primary. The current
         // primary therefore keeps its quorum until the next one is formed.
         var hadOwnQuorum = _decisions.GetValueOrDefault(changed.Group).IsOwn;
-        var keepsCurrentPrimary = hadOwnQuorum && nodesWithMembers.Contains(_groups[changed.Group].Nodes.Nodes);
-        _groups[changed.Group] = changed;
+        var keepsCurrentPrimary =
+            hadOwnQuorum && nodesWithMembers.Contains(_lastChangeByGroup[changed.Group].Nodes.Nodes);
+        _lastChangeByGroup[changed.Group] = changed;
         switch (changed.Rules.Quorum)
         {
             case GroupQuorumRule.Cluster:
@@ -270,7 +271,7 @@ public sealed class GroupQuorum : IComponent
         // The guards affect the numbers of primaries, so all nodes must apply them to the same changes. The last
         // changes of a view arrive after the next view is installed, so the view of the change decides, and not the
         // current one.
-        var isGuardedView = _guardedSince is { } firstGuardedView && groupNodes.View >= firstGuardedView.Packed;
+        var isGuardedView = _firstGuardedView is { } guardedSince && groupNodes.View >= guardedSince.Packed;
         if (isGuardedView) return _view?.Nodes ?? NodeSet.Empty;
 
         // A node that is alone always applies the guards. It need not agree with others on a protocol level, and with
@@ -336,12 +337,13 @@ public sealed class GroupQuorum : IComponent
     /// </summary>
     private void UpdateDecision(string group, bool hasOwnQuorum, Effects effects)
     {
-        Invariant.That(_groups.ContainsKey(group), _groups.Count, group);
-        var needsCluster = _groups[group].Rules is { NeedsCluster: true } or { Quorum: GroupQuorumRule.Cluster };
+        Invariant.That(_lastChangeByGroup.ContainsKey(group), _lastChangeByGroup.Count, group);
+        var needsCluster =
+            _lastChangeByGroup[group].Rules is { NeedsCluster: true } or { Quorum: GroupQuorumRule.Cluster };
         var mayAct = hasOwnQuorum && (_isClusterQuorate || !needsCluster);
         var hasChanged = !_decisions.TryGetValue(group, out var before) || before.MayAct != mayAct;
         _decisions[group] = (hasOwnQuorum, mayAct);
-        if (hasChanged) effects.Raise(new GroupQuorumDecided(group, mayAct, _groups[group].Nodes));
+        if (hasChanged) effects.Raise(new GroupQuorumDecided(group, mayAct, _lastChangeByGroup[group].Nodes));
     }
 
     /// <summary>

@@ -32,8 +32,8 @@ internal sealed class SessionProcedure<THead, TMember>(
         Invariant.That(Owns(call.Key) && state.Caller.Life > 0);
         var sessionCall = call.Data.Unpack<SessionCall>();
         // The state machine also gets a call for which there is no room, together with that fact.
-        var isFull = sessionCall.Step == SessionStep.Open && IsFullFor(state, call.Key);
-        loadStateMachine(state, call.Key).Apply(sessionCall, isFull);
+        var isOutOfRoom = sessionCall.Step == SessionStep.Open && IsFullFor(state, call.Key);
+        loadStateMachine(state, call.Key).Apply(sessionCall, isOutOfRoom);
         return new StateResult(StateOutcome.Done, state.Revision);
     }
 

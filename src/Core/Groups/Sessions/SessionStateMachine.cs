@@ -40,8 +40,8 @@ internal abstract class SessionStateMachine<THead, TMember>(StateEditor state, s
     protected virtual string EntryText => "";
 
     /// <summary>Applies one call of a client, and stores the resulting state.</summary>
-    /// <param name="isFull">The cluster has no room for another session.</param>
-    public void Apply(SessionCall call, bool isFull)
+    /// <param name="isClusterFull">The cluster has no room for another session.</param>
+    public void Apply(SessionCall call, bool isClusterFull)
     {
         Invariant.That((call.Step == SessionStep.Open) == (call.Session == 0));
         // call.Session is the number of the command that opened the session. That command came from the same node and
@@ -53,7 +53,7 @@ internal abstract class SessionStateMachine<THead, TMember>(StateEditor state, s
             if (Members.Find(each => each.Call == openingCall && each.IsOpen) is { } member)
                 ApplyToOpenSession(member, call);
         }
-        else if (isFull)
+        else if (isClusterFull)
         {
             Refuse(RefusalReason.Full, "the cluster has no room for more names and clients");
         }
@@ -94,16 +94,16 @@ internal abstract class SessionStateMachine<THead, TMember>(StateEditor state, s
     protected abstract void OnJoin(Payload data);
 
     /// <summary>Handles a request that a client makes in its open session.</summary>
-    protected abstract void OnRequest(Session<TMember> worker, Payload data);
+    protected abstract void OnRequest(Session<TMember> sender, Payload data);
 
     /// <summary>Handles the cancellation of the member's request with the given number.</summary>
-    protected virtual void OnCancel(Session<TMember> worker, ulong requestNumber)
+    protected virtual void OnCancel(Session<TMember> party, ulong requestNumber)
     {
     }
 
     /// <summary>Handles the expiry of the member's timer.</summary>
     /// <param name="areNodesOff">The timer has ended early, because the nodes that it waited for are off.</param>
-    protected virtual void OnTimer(Session<TMember> party, bool areNodesOff)
+    protected virtual void OnTimer(Session<TMember> voter, bool areNodesOff)
     {
     }
 
@@ -116,7 +116,7 @@ internal abstract class SessionStateMachine<THead, TMember>(StateEditor state, s
     /// Called when members have left or died. They are closed, but stay in <see cref="Members"/> until they are
     /// removed.
     /// </summary>
-    protected virtual void OnMembersGone(IReadOnlyList<Session<TMember>> goneParties, bool hasDied)
+    protected virtual void OnMembersGone(IReadOnlyList<Session<TMember>> goneMembers, bool hasDied)
     {
     }
 

@@ -80,8 +80,9 @@ internal sealed class ExpiringEntries(StateMachine machine, PendingRequests requ
         var nextDue = new Instant(_byDueTime.Keys.First().Due);
         if (nextDue <= now)
         {
-            var command = _byDueTime.Values.First() is { IsProcedureTimer: true } timer
-                ? StateCommand.Of(new StateAction(StateActionKind.Call, timer.Key, Number: timer.Revision))
+            var command = _byDueTime.Values.First() is { IsProcedureTimer: true } procedureTimer
+                ? StateCommand.Of(
+                    new StateAction(StateActionKind.Call, procedureTimer.Key, Number: procedureTimer.Revision))
                 : CreateAgeCommand(now);
             _lastCommandNumber = requests.Submit(command, call: null, effects, onlyIn: view);
         }

@@ -26,7 +26,7 @@ internal sealed class LocalState(ComponentContext context)
     private bool _isWriting;
 
     // The highest protocol level seen so far.
-    private int _level;
+    private int _protocolLevel;
     private ulong _incarnation;
 
     // Null until there is an entry, or a client asks for one.
@@ -36,7 +36,7 @@ internal sealed class LocalState(ComponentContext context)
     public int WatchCount => _readers?.WatchCount ?? 0;
 
     /// <summary>Whether the protocol level has client sessions, which make every retry of a change safe.</summary>
-    private bool SupportsSessions => _level >= FeatureLevel.ClientSessions;
+    private bool SupportsSessions => _protocolLevel >= FeatureLevel.ClientSessions;
 
     private StateMachine Machine => _machine ??= new StateMachine(procedures: []);
 
@@ -52,13 +52,13 @@ internal sealed class LocalState(ComponentContext context)
         {
             case Started started:
                 _incarnation = started.Incarnation;
-                _level = started.Level;
+                _protocolLevel = started.Level;
                 for (var i = 0; i < started.Records.Count; i++)
                     if (started.Records[i] is LocalRecord(var head, var chunk))
                         Restore(new StateSnapshot(head, [chunk]));
                 return false;
             case ViewInstalled installed:
-                _level = Math.Max(_level, installed.View.Level);
+                _protocolLevel = Math.Max(_protocolLevel, installed.View.Level);
                 return false;
             case CallEnded ended:
                 _readers?.EndWatch(ended.Call);
@@ -104,7 +104,7 @@ internal sealed class LocalState(ComponentContext context)
         if (!GetKeys(change).All(IsLocalKey) || change.ToCommand().Actions.Count == 0) return StateOutcome.Invalid;
         if (change.Session is not null && ClientSessions.FindRefusal(change.Once, SupportsSessions) is { } refusal)
             return refusal;
-        if (_level < FeatureLevel.ReplicatedState) return StateOutcome.Unavailable;
+        if (_protocolLevel < FeatureLevel.ReplicatedState) return StateOutcome.Unavailable;
         return _waitingChanges.Count == MaxWaitingChanges ? StateOutcome.Busy : null;
     }
 
@@ -114,7 +114,7 @@ internal sealed class LocalState(ComponentContext context)
         if (_isWriting || _waitingChanges.Count == 0) return;
         // FindRefusal admits no change below this protocol level, because a node of an earlier release may then still
         // need to read the store, and cannot read a LocalRecord.
-        Invariant.That(_level >= FeatureLevel.ReplicatedState, _level);
+        Invariant.That(_protocolLevel >= FeatureLevel.ReplicatedState, _protocolLevel);
 
         // Limit the batch, so that all its results fit into the record, which keeps only the last MaxResults.
         var changes = _waitingChanges.GetRange(0, Math.Min(_waitingChanges.Count, MaxResults / 2));
@@ -130,7 +130,7 @@ internal sealed class LocalState(ComponentContext context)
         }
         Invariant.That(deferredAnswers.Count >= changes.Count, deferredAnswers.Count, changes.Count);
         // This sends some watches an empty answer, so that their clients can resume after a restart of the node.
-        Readers.PrepareForSnapshot(keepsRemovals: false, deferredAnswers);
+        Readers.PrepareForSnapshot(storesRemovalMarks: false, deferredAnswers);
 
         WriteSnapshot(effects);
         EmitAnswers(deferredAnswers, effects);
@@ -165,7 +165,8 @@ internal sealed class LocalState(ComponentContext context)
     /// <summary>Applies one change in memory. A retry of an earlier change only gets that change's result.</summary>
     private StateResult Apply(StateCommand command, Effects effects)
     {
-        Invariant.That(_incarnation > 0 && _level >= FeatureLevel.ReplicatedState, _incarnation, _level);
+        Invariant.That(
+            _incarnation > 0 && _protocolLevel >= FeatureLevel.ReplicatedState, _incarnation, _protocolLevel);
         if (Machine.FindRetryResult(command) is { } earlierResult) return earlierResult;
         if (PredictSizeAfter(command) > StateLimits.LocalTotal) return new StateResult(StateOutcome.Full, Revision: 0);
         // Keep no more client sessions than fit into the record's single chunk.

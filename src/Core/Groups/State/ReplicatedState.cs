@@ -72,7 +72,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
     private ViewId _leaderViewId;
 
     // The highest protocol level seen. No later view of this node has a lower one.
-    private int _level;
+    private int _protocolLevel;
 
     // Set when clients on lost nodes may still hold keys. The leader then releases the keys that are safe to release.
     private bool _mustCheckLostHolders;
@@ -151,15 +151,15 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
         new(LeaderKey, Text: _logMember.Leader is { } leader ? _node.Configuration.NameOf(leader) : ""),
         RevisionGauge.CreateValue((long)_machine.LastApplied.Position),
         EntriesGauge.CreateValue(_machine.Count),
-        .. new StateUsage(_machine, _level).Status,
+        .. new StateUsage(_machine, _protocolLevel).Status,
         .. _machine.Procedures.SelectMany(procedure => procedure.GetStatus(_editor)),
-        new("cluster", Text: _identity.Cluster is { } cluster ? ClusterIdentity.FormatId(cluster.Id) : ""),
+        new("cluster", Text: _identity.Identity is { } cluster ? ClusterIdentity.FormatId(cluster.Id) : ""),
     ];
 
     public IEnumerable<string> Warnings => this.GetFindingTexts();
 
     IEnumerable<Finding> IFindingSource.Findings =>
-        _logMember.Findings.Concat(new StateUsage(_machine, _level).Findings)
+        _logMember.Findings.Concat(new StateUsage(_machine, _protocolLevel).Findings)
             .Concat(_machine.Procedures.SelectMany(each => each.GetFindings(_editor)));
 
     public bool IsCongested => _requests.IsCongested;
@@ -174,7 +174,8 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
     internal (StateSnapshot Snapshot, IReadOnlyList<LogEntry> Entries) Log => (_log.Snapshot, _log.Entries);
 
     /// <summary>The maximum number of client sessions; zero if the protocol level does not support them.</summary>
-    private int MaxSessions => _level < FeatureLevel.ClientSessions ? 0 : _node.Configuration.Properties.ClientSessions;
+    private int MaxSessions =>
+        _protocolLevel < FeatureLevel.ClientSessions ? 0 : _node.Configuration.Properties.ClientSessions;
 
     /// <summary>Whether a timer is obsolete, because what it waits for has ended.</summary>
     public bool IsStale(Alarm alarm) => alarm switch
@@ -281,7 +282,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
         {
             case Started started:
                 _requests.Incarnation = started.Incarnation;
-                _level = started.Level;
+                _protocolLevel = started.Level;
                 _identity.Restore(_logMember.Now, started);
                 _logMember.Restore(started, effects);
                 _readers.Restore(_log.Snapshot.Head);
@@ -293,10 +294,10 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
                 break;
             case QuorumDecided decided:
                 _catchUp.OnQuorumDecided(decided);
-                _level = Math.Max(_level, decided.View.Level);
+                _protocolLevel = Math.Max(_protocolLevel, decided.View.Level);
                 _logMember.OnQuorumDecided(decided, effects);
                 _awaitsWitness = decided.IsPending;
-                if (!AcceptsSessions) _sessions.EndAllAsLost("this node has lost quorum", _level, effects);
+                if (!AcceptsSessions) _sessions.EndAllAsLost("this node has lost quorum", _protocolLevel, effects);
                 _mustCheckLostHolders = true;
                 break;
             case NodesKnownOff off:
@@ -316,7 +317,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
             case LeaveBegun:
                 _authority.IsLeaving = true;
                 _holds.EndAll(effects);
-                _sessions.EndAllAsLost("this node leaves the cluster", _level, effects);
+                _sessions.EndAllAsLost("this node leaves the cluster", _protocolLevel, effects);
                 break;
             case ComponentCommand command:
                 _componentCommands.Submit(command, effects);
@@ -331,7 +332,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
                 break;
             case SnapshotDue:
                 _isSnapshotScheduled = false;
-                if (_log.IsSlowToReplay) TakeSnapshot(effects);
+                if (_log.IsSlowToReplay) WriteSnapshot(effects);
                 break;
             case DecisionsWanted wanted:
                 _operatorCommands.OnReportRequested(wanted);
@@ -398,7 +399,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
                 _requests.OnCallEnded(ended.Call);
                 _holds.End(ended.Call, effects);
                 _readers.EndWatch(ended.Call);
-                _sessions.OnCallEnded(ended, _level, effects);
+                _sessions.OnCallEnded(ended, _protocolLevel, effects);
                 break;
         }
     }
@@ -406,7 +407,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
     /// <summary>Submits a command, or refuses it if the cluster's protocol level is too low for it.</summary>
     private void SubmitChange(ProgramCommand command, Effects effects)
     {
-        if (_level >= command.Level)
+        if (_protocolLevel >= command.Level)
         {
             _requests.SubmitChange(command, MaxSessions, effects);
             return;
@@ -421,7 +422,8 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
             return;
         }
 
-        var reason = $"that needs protocol level {command.Level}, and the cluster runs at {_level}; upgrade all nodes";
+        var reason =
+            $"that needs protocol level {command.Level}, and the cluster runs at {_protocolLevel}; upgrade all nodes";
         effects.Answer(call, new ProgramRefused(RefusalReason.Invalid, reason));
     }
 
@@ -440,7 +442,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
         RedirectRequestsToLeader(view, effects);
 
         while (_machine.LastApplied.Position < _logMember.CommitIndex)
-            Apply(_log[_machine.LastApplied.Position + 1], effects);
+            ApplyCommittedEntry(_log[_machine.LastApplied.Position + 1], effects);
         _notifier.EndBatch(effects);
         Invariant.That(
             _machine.LastApplied.Position <= _log.Last.Position, _machine.LastApplied.Position, _log.Last.Position);
@@ -484,25 +486,26 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
     /// <summary>Writes a snapshot now if the log is too large, and schedules one if it is slow to replay.</summary>
     private void SnapshotIfDue(Effects effects)
     {
-        if (_log.NeedsSnapshotNow) TakeSnapshot(effects);
+        if (_log.NeedsSnapshotNow) WriteSnapshot(effects);
         var isSnapshotCurrent = _machine.LastApplied == _log.Snapshot.At;
         if (_isSnapshotScheduled || !_log.IsSlowToReplay || isSnapshotCurrent) return;
         _isSnapshotScheduled = true;
         effects.After(ReplicatedLog.SnapshotDelay, new SnapshotDue());
     }
 
-    private void TakeSnapshot(Effects effects)
+    private void WriteSnapshot(Effects effects)
     {
         if (_machine.LastApplied.Position <= _log.Snapshot.At.Position) return;
 
         // The snapshot records where entries were removed, so that watches can resume from it.
-        var removals = _readers.PrepareForSnapshot(keepsRemovals: _level >= FeatureLevel.RemovalMarks, effects);
+        var removals =
+            _readers.PrepareForSnapshot(storesRemovalMarks: _protocolLevel >= FeatureLevel.RemovalMarks, effects);
         var (head, chunks) = _machine.CreateSnapshot();
         _log.Compact(new StateSnapshot(head with { Removals = removals }, chunks), effects);
     }
 
     /// <summary>Applies one committed entry to the state machine, and lets every part react to the result.</summary>
-    private void Apply(LogEntry entry, Effects effects)
+    private void ApplyCommittedEntry(LogEntry entry, Effects effects)
     {
         // If the entry has the same request id as the last one applied for its node, a faulty leader has accepted the
         // request twice. Report the leader, but apply the duplicate: it is committed, so all other members apply it.
@@ -542,7 +545,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
         }
 
         _holds.OnStateReplaced(effects);
-        _sessions.EndAllAsLost("this node has fallen too far behind the others", _level, effects);
+        _sessions.EndAllAsLost("this node has fallen too far behind the others", _protocolLevel, effects);
         _readers.OnStateReplaced(_log.Snapshot.Head, effects);
         _expiringEntries.OnStateReplaced(_logMember.Now);
         StateNotifier.ReportAll(_machine, _catchUp.WasCurrent, effects, isReplaced: true);

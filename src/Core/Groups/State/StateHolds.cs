@@ -21,7 +21,7 @@ namespace Ocf.Groups;
 /// </para>
 /// </remarks>
 internal sealed class StateHolds(
-    NodeId self, StateMachine machine, PendingRequests requests, Tenure tenure, Authority authority)
+    NodeId self, StateMachine machine, PendingRequests requests, Tenure leaseTracker, Authority authority)
 {
     // The holds, by the number of the command that requested them.
     private readonly SortedDictionary<ulong, Hold> _holds = [];
@@ -68,7 +68,7 @@ internal sealed class StateHolds(
             return;
         }
 
-        if (hold.IsExclusive && !tenure.MayClientsHold)
+        if (hold.IsExclusive && !leaseTracker.MayClientsHold)
         {
             _deferredRequests.Add(hold);
             return;
@@ -163,10 +163,10 @@ internal sealed class StateHolds(
     /// </summary>
     public void ReleaseLostHolders(LogLeader leader, View view, Effects effects)
     {
-        Invariant.That(!tenure.Fenced.Contains(self), tenure.Fenced, self);
+        Invariant.That(!leaseTracker.Fenced.Contains(self), leaseTracker.Fenced, self);
         var actions = new List<StateAction>();
         var secondCommandActions = new List<StateAction>();
-        foreach (var (node, oldestIncarnation, newestIncarnation, isOnlyExclusive) in machine.GetHolders())
+        foreach (var (node, oldestIncarnation, newestIncarnation, holdsOnlyExclusiveEntries) in machine.GetHolders())
         {
             var incarnation = view.IncarnationOf(node);
             var isInView = incarnation > 0;
@@ -178,14 +178,14 @@ internal sealed class StateHolds(
 
             // If the node has restarted or was fenced, release everything in one command. If it is merely absent from
             // the view, release its non-exclusive entries now, and the rest once its ownership has ended.
-            if (hasRestarted || (tenure.Fenced.Contains(node) && tenure.HasOwnershipEnded(node)))
+            if (hasRestarted || (leaseTracker.Fenced.Contains(node) && leaseTracker.HasOwnershipEnded(node)))
             {
                 actions.Add(nodeOverAction);
             }
             else if (!isInView)
             {
-                if (!isOnlyExclusive) actions.Add(nodeOverAction with { Kind = StateActionKind.NodeLeft });
-                if (tenure.HasOwnershipEnded(node)) secondCommandActions.Add(nodeOverAction);
+                if (!holdsOnlyExclusiveEntries) actions.Add(nodeOverAction with { Kind = StateActionKind.NodeLeft });
+                if (leaseTracker.HasOwnershipEnded(node)) secondCommandActions.Add(nodeOverAction);
             }
         }
 

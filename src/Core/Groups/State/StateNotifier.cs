@@ -31,16 +31,16 @@ internal sealed class StateNotifier(StateMachine machine)
         for (var i = 0; i < machine.AddedAuditRecords.Count; i++)
             _pendingAuditRecords.Add(machine.AddedAuditRecords[i]);
         var changes = machine.Changes;
-        var unmirroredCount = machine.Changes.Count;
+        var firstMirroredIndex = machine.Changes.Count;
 
         // The changes of mirrored entries come last in the list, so search backwards for where they begin.
-        while (unmirroredCount > 0 && IsMirrored(machine, changes[unmirroredCount - 1].Key)) unmirroredCount--;
-        if (unmirroredCount < changes.Count)
+        while (firstMirroredIndex > 0 && IsMirrored(machine, changes[firstMirroredIndex - 1].Key)) firstMirroredIndex--;
+        if (firstMirroredIndex < changes.Count)
         {
-            Invariant.That(unmirroredCount == 0 || !IsMirrored(machine, changes[0].Key), unmirroredCount);
+            Invariant.That(firstMirroredIndex == 0 || !IsMirrored(machine, changes[0].Key), firstMirroredIndex);
             var written = new List<StateEntry>(changes.Count);
             var removed = new List<StateEntry>();
-            for (var i = unmirroredCount; i < changes.Count; i++)
+            for (var i = firstMirroredIndex; i < changes.Count; i++)
                 if (changes[i].After is { } after) written.Add(after);
                 else if (changes[i].Before is { } before) removed.Add(before);
             RaiseMirroredChanges(written, removed, effects);
@@ -48,7 +48,7 @@ internal sealed class StateNotifier(StateMachine machine)
 
         // Of the other changes, only those of the cluster's internal entries are reported.
         List<ClusterEntry>? internalEntries = null;
-        for (var i = 0; i < unmirroredCount; i++)
+        for (var i = 0; i < firstMirroredIndex; i++)
         {
             var (key, _, after, _) = changes[i];
             var isInternalEntry = ClusterEntry.IsMeant(key);

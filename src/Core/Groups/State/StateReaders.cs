@@ -16,7 +16,7 @@ namespace Ocf.Groups;
 /// removed, and at which revision. They can prove that a watch has missed no removal before the recent changes.
 /// </para>
 /// </remarks>
-internal sealed class StateReaders(ComponentContext node, StateMachine machine)
+internal sealed class StateReaders(ComponentContext context, StateMachine machine)
 {
     /// <summary>The number of commands whose changes are kept for watches that resume.</summary>
     private const int MaxRecentCommands = 1000;
@@ -67,7 +67,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     {
         Invariant.That(!_watches.ContainsKey(read.Call), read.Call);
         if (read.IsWatch) _watches.Add(read.Call, new Watch(read) { LastSentRevision = machine.LastApplied.Position });
-        if (read.Query is { } query) effects.Answer(read.Call, query.CreateAnswer(new StateEditor(machine, node)));
+        if (read.Query is { } query) effects.Answer(read.Call, query.CreateAnswer(new StateEditor(machine, context)));
         else if (read.IsWatch && CanResume(read)) SendMissedChanges(read, effects);
         else SendAllEntries(read, effects);
     }
@@ -77,8 +77,10 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     /// seen no change for long, its client knows only an old revision, and might then be unable to resume. So such a
     /// watch gets an empty answer now, which advances its client to the current revision.
     /// </summary>
-    /// <returns>The removal marks to store in the snapshot; empty unless <paramref name="keepsRemovals"/>.</returns>
-    public Payload PrepareForSnapshot(bool keepsRemovals, Effects effects)
+    /// <returns>
+    /// The removal marks to store in the snapshot; empty unless <paramref name="storesRemovalMarks"/>.
+    /// </returns>
+    public Payload PrepareForSnapshot(bool storesRemovalMarks, Effects effects)
     {
         foreach (var watch in _watches.Values)
         {
@@ -88,13 +90,14 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
 
             // Find the oldest revision from which the watch could resume after a restart. With removal marks, this is
             // the last removal under its prefix. Without them, it is the snapshot's own revision.
-            var resumableFrom = keepsRemovals ? _allRemovals.GetLastRemovalRevision(watch.Read.Key) : _appliedRevision;
+            var resumableFrom =
+                storesRemovalMarks ? _allRemovals.GetLastRemovalRevision(watch.Read.Key) : _appliedRevision;
             if (watch.LastSentRevision >= resumableFrom) continue;
             watch.LastSentRevision = _appliedRevision;
-            SendInBatches(watch.Read, _appliedRevision, isWhole: false, entries: [], removals: [], effects);
+            SendInBatches(watch.Read, _appliedRevision, replacesClientState: false, entries: [], removals: [], effects);
         }
 
-        return keepsRemovals ? _allRemovals.ToStored() : default;
+        return storesRemovalMarks ? _allRemovals.ToStored() : default;
     }
 
     public void EndWatch(ClientCall call)
@@ -189,7 +192,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         SendInBatches(
             read,
             machine.LastApplied.Position,
-            isWhole: true,
+            replacesClientState: true,
             entries.Where(entry => CoversKey(read, entry.Key)),
             removals: [],
             effects);
@@ -202,7 +205,8 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
             if (change.Revision > watch.After)
                 SendInBatches(watch, change, effects);
         // The client learns that it has everything, even if nothing was changed.
-        SendInBatches(watch, machine.LastApplied.Position, isWhole: false, entries: [], removals: [], effects);
+        SendInBatches(
+            watch, machine.LastApplied.Position, replacesClientState: false, entries: [], removals: [], effects);
     }
 
     /// <summary>Sends a command's changes to the entries that the client watches.</summary>
@@ -219,16 +223,17 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         var writtenEntries = entryChanges.Select(entryChange => entryChange.After).OfType<StateEntry>();
         var removals = entryChanges.Where(entryChange => entryChange.After is null)
             .Select(entryChange => new EntryGone(entryChange.Key, entryChange.Reason));
-        SendInBatches(watch, change.Revision, isWhole: false, writtenEntries, removals, effects);
+        SendInBatches(watch, change.Revision, replacesClientState: false, writtenEntries, removals, effects);
         return true;
     }
 
     /// <summary>
-    /// Sends entries and removals, split into as many answers as needed. With <paramref name="isWhole"/>, the first
-    /// answer makes the client discard what it knew before, and the later ones add to it.
+    /// Sends entries and removals, split into as many answers as needed. With <paramref name="replacesClientState"/>,
+    /// the first answer makes the client discard what it knew before, and the later ones add to it.
     /// </summary>
     private void SendInBatches(
-        ReadState read, ulong revision, bool isWhole, IEnumerable<StateEntry> entries, IEnumerable<EntryGone> removals,
+        ReadState read, ulong revision, bool replacesClientState, IEnumerable<StateEntry> entries,
+        IEnumerable<EntryGone> removals,
         Effects effects)
     {
         var batchEntries = new List<EntryTold>();
@@ -237,7 +242,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         foreach (var entry in entries)
         {
             ReserveBatchSpace(entry.CountBytes());
-            var holderName = entry.Holder is { } holder ? node.Configuration.NameOf(holder.Node) : "";
+            var holderName = entry.Holder is { } holder ? context.Configuration.NameOf(holder.Node) : "";
             batchEntries.Add(StateValue.ToClientEntry(entry, holderName));
         }
 
@@ -249,7 +254,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
 
         Invariant.That(
             batchEntries.Count + batchRemovals.Count <= StatePiece.MaxParts, batchEntries.Count, batchRemovals.Count);
-        var finalBatch = new StateTold(revision, isWhole, IsMore: false, batchEntries, batchRemovals);
+        var finalBatch = new StateTold(revision, replacesClientState, IsMore: false, batchEntries, batchRemovals);
         effects.Answer(read.Call, finalBatch, isLast: !read.IsWatch);
 
         // Sends the batch if it is full, and counts the next item's bytes.
@@ -258,9 +263,10 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
             if (batchBytes >= StatePiece.Length || batchEntries.Count + batchRemovals.Count == StatePiece.MaxParts)
             {
                 effects.Answer(
-                    read.Call, new StateTold(revision, isWhole, IsMore: true, [.. batchEntries], [.. batchRemovals]),
+                    read.Call,
+                    new StateTold(revision, replacesClientState, IsMore: true, [.. batchEntries], [.. batchRemovals]),
                     isLast: false);
-                isWhole = false;
+                replacesClientState = false;
                 batchBytes = 0;
                 batchEntries.Clear();
                 batchRemovals.Clear();

@@ -237,8 +237,8 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
                 break;
             // A heuristic outcome is a branch that its store has ended against the decision.
             case HeuristicOutcomeTag heuristicTag
-                when _transactions.TryGetValue(heuristicTag.Number, out var mixedTransaction):
-                mixedTransaction.OnHeuristicOutcomeStored(effects);
+                when _transactions.TryGetValue(heuristicTag.Number, out var reportingTransaction):
+                reportingTransaction.OnHeuristicOutcomeStored(effects);
                 break;
             case DecideSubordinate decide:
                 SubordinateTransactions.ApplyDecision(decide, done, effects);

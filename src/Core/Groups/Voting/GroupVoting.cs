@@ -66,9 +66,9 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
             case ProposeVote propose:
                 OnPropose(propose, effects);
                 break;
-            case CastVote(var member, var ballot) cast:
+            case CastVote(var joinCallNumber, var ballot) cast:
                 effects.Raise(new SessionRequest(
-                    cast.Call, Prefix, member, new VoterAct(Proposal: null, ballot, Votes: []).Pack()));
+                    cast.Call, Prefix, joinCallNumber, new VoterAct(Proposal: null, ballot, Votes: []).Pack()));
                 break;
             default:
                 Invariant.UnknownEvent(input.Event);

@@ -94,20 +94,20 @@ internal sealed class VotingProtocol(StateEditor state, string key)
         if (!needsAdmission) SendVoterList(member.Data.Weight > 0 ? AdmittedMembers : new[] { member });
     }
 
-    protected override void OnRequest(VoterSession worker, Payload data)
+    protected override void OnRequest(VoterSession sender, Payload data)
     {
-        Invariant.That(worker.IsOpen && worker.Call.Node == State.Caller.Node);
+        Invariant.That(sender.IsOpen && sender.Call.Node == State.Caller.Node);
         var action = data.Unpack<VoterAct>();
-        if (worker.Data.IsApplicant) Refuse(RefusalReason.NotAsked, "the group has not admitted this client yet");
+        if (sender.Data.IsApplicant) Refuse(RefusalReason.NotAsked, "the group has not admitted this client yet");
         else if (action.Proposal is { } proposal) OnProposal(proposal, action);
-        else if (action.Ballot is { } ballot) OnBallot(worker, ballot);
+        else if (action.Ballot is { } ballot) OnBallot(sender, ballot);
     }
 
     /// <summary>Marks a voter as tardy when its time limit for the current phase expires.</summary>
-    protected override void OnTimer(VoterSession party, bool areNodesOff)
+    protected override void OnTimer(VoterSession voter, bool areNodesOff)
     {
-        Invariant.That(Head.Proposal is not null && IsVotePending(party));
-        party.Data = party.Data with { IsTardy = true };
+        Invariant.That(Head.Proposal is not null && IsVotePending(voter));
+        voter.Data = voter.Data with { IsTardy = true };
     }
 
     /// <summary>

@@ -28,7 +28,7 @@ internal sealed class Delegations(View view)
     /// </summary>
     public IEnumerable<BroughtValue> ValuesForNextView =>
         from each in _byName
-        where each.Value.DeferredOrders.Count > 0
+        where each.Value.DeferredRequests.Count > 0
         select new BroughtValue(each.Key, LockValue.None, CreateUnknownWriter(each.Value.DelegateNode));
 
     /// <summary>Whether a name that only one node uses may be delegated to that node.</summary>
@@ -46,16 +46,16 @@ internal sealed class Delegations(View view)
     /// If the request's name is delegated, queues the request. The first queued request recalls the name.
     /// </summary>
     /// <returns>False if the name is not delegated, so that the caller must handle the request.</returns>
-    public bool TryDefer(NodeId from, LockOrder order, LockOutbox outbox, Effects effects)
+    public bool TryDefer(NodeId from, LockOrder request, LockOutbox outbox, Effects effects)
     {
-        if (order.Kind == LockOrderKind.Ask) _sharedNames.RecordRequest(order.Name, from);
-        if (_byName.Count == 0 || !_byName.TryGetValue(order.Name, out var delegation)) return false;
+        if (request.Kind == LockOrderKind.Ask) _sharedNames.RecordRequest(request.Name, from);
+        if (_byName.Count == 0 || !_byName.TryGetValue(request.Name, out var delegation)) return false;
         // Drop a request from the delegate. It was sent before the delegation arrived, and the delegate handles it now.
         if (from == delegation.DelegateNode) return true;
-        Invariant.That(MayDelegate(order.Name));
-        if (delegation.DeferredOrders.Count == 0)
-            outbox.Add(delegation.DelegateNode, new NameRecalled(view.Id, order.Name, delegation.Token), effects);
-        delegation.DeferredOrders.Add((from, order));
+        Invariant.That(MayDelegate(request.Name));
+        if (delegation.DeferredRequests.Count == 0)
+            outbox.Add(delegation.DelegateNode, new NameRecalled(view.Id, request.Name, delegation.Token), effects);
+        delegation.DeferredRequests.Add((from, request));
         return true;
     }
 
@@ -75,8 +75,8 @@ internal sealed class Delegations(View view)
     {
         _byName.Remove(name, out var delegation);
         Invariant.That(delegation is not null);
-        if (delegation.DeferredOrders.Count > 0) _sharedNames.Add(name, delegation.DelegateNode, effects);
-        return delegation.DeferredOrders;
+        if (delegation.DeferredRequests.Count > 0) _sharedNames.Add(name, delegation.DelegateNode, effects);
+        return delegation.DeferredRequests;
     }
 
     /// <summary>Forwards the timer of the set of shared names to that set.</summary>
@@ -100,6 +100,6 @@ internal sealed class Delegations(View view)
 
     private sealed record Delegation(NodeId DelegateNode, ulong Token)
     {
-        public List<(NodeId From, LockOrder Order)> DeferredOrders { get; } = [];
+        public List<(NodeId From, LockOrder Order)> DeferredRequests { get; } = [];
     }
 }

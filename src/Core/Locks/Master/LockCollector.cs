@@ -42,19 +42,19 @@ internal sealed class LockCollector(View view, TimeSpan retryInterval)
     }
 
     /// <summary>Whether the part begins at the offset (<c>part.From</c>) that is awaited from its sender.</summary>
-    public bool IsExpectedPart(NodeId from, LocksBrought part) =>
-        !_finishedMembers.Contains(from) && part.From == _nextOffsets[from.Index];
+    public bool IsExpectedPart(NodeId sender, LocksBrought part) =>
+        !_finishedMembers.Contains(sender) && part.From == _nextOffsets[sender.Index];
 
     /// <summary>Accepts a part, and requests the next one at once.</summary>
     /// <returns>False if the part is a duplicate.</returns>
-    public bool TryAccept(NodeId from, LocksBrought part, Effects effects)
+    public bool TryAccept(NodeId sender, LocksBrought part, Effects effects)
     {
-        Invariant.That(HasStarted && view.Contains(from));
-        if (!IsExpectedPart(from, part)) return false;
+        Invariant.That(HasStarted && view.Contains(sender));
+        if (!IsExpectedPart(sender, part)) return false;
         Invariant.That(part.IsLast || part.Next > part.From);
-        _nextOffsets[from.Index] = part.Next;
-        if (part.IsLast) _finishedMembers += from;
-        else effects.Send(from, new LocksWanted(view.Id, part.Next));
+        _nextOffsets[sender.Index] = part.Next;
+        if (part.IsLast) _finishedMembers += sender;
+        else effects.Send(sender, new LocksWanted(view.Id, part.Next));
         return true;
     }
 

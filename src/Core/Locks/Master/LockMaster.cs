@@ -62,7 +62,7 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
             .Concat(_delegatedToOthers.ValuesForNextView);
 
     /// <summary>The edges of the wait-for graph on all names that this node decides.</summary>
-    public IEnumerable<LockWait> Waits => _names.Values.SelectMany(each => each.Queue.Waits);
+    public IEnumerable<LockWait> Waits => _names.Values.SelectMany(each => each.Queue.WaitForEdges);
 
     private ValueWitnesses Witnesses => field ??= new ValueWitnesses(view.Id, _notifier);
 
@@ -73,7 +73,8 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
     public bool IsValidToken(ulong token) => token >> (CounterBits - 1) == 2 * view.Id.Epoch;
 
     /// <summary>Whether a returned name matches this master's current delegation to the given node.</summary>
-    public bool HasDelegated(NodeId to, NameReturned returned) => IsOpen && _delegatedToOthers.IsCurrent(to, returned);
+    public bool IsCurrentDelegation(NodeId to, NameReturned returned) =>
+        IsOpen && _delegatedToOthers.IsCurrent(to, returned);
 
     /// <summary>Whether the reported locks were granted in earlier views, and have not been restored already.</summary>
     public bool CanRestore(NodeId from, LocksBrought report) => report.Locks.All(reported =>
@@ -147,7 +148,7 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
         if (isModeRequest && claim is not null && !claim.IsValidRequest(order))
         {
             // The request contradicts the lock's state here, so report the sender's message as inconsistent.
-            outbox.Dispute(from, new LocksOrdered(view.Id, [order], LastToken), effects);
+            outbox.ReportInconsistentMessage(from, new LocksOrdered(view.Id, [order], LastToken), effects);
             return;
         }
 
@@ -222,7 +223,7 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
             if (!entry.Queue.CanRestore(claim))
             {
                 // The returned lock contradicts the locks known here, so report the message as inconsistent.
-                outbox.Dispute(from, returned, effects);
+                outbox.ReportInconsistentMessage(from, returned, effects);
                 return;
             }
 

@@ -35,16 +35,16 @@ internal sealed class LockNotifier(LockOutbox outbox)
         // newest (see ValueWitnesses). The grant appoints the claim as a witness if its mode allows that, and no lock
         // that may write the value has come recently.
         var hasNoRecentWriter = entry.WriterActivity == WriterActivity.Calm;
-        var isWitness = claim.CanBeWitness && hasNoRecentWriter;
-        Invariant.That(!isWitness || !entry.Queue.HasWriter);
+        var isAppointedWitness = claim.CanBeWitness && hasNoRecentWriter;
+        Invariant.That(!isAppointedWitness || !entry.Queue.HasWriter);
 
         // A witness is dismissed when a writer arrives, and this grant does not appoint it again. But the master must
         // count it as a witness until its node confirms the dismissal, unless the new mode cannot be a witness.
         var remainsWitness = claim.IsWitness && claim.CanBeWitness;
-        claim.IsWitness = isWitness || remainsWitness;
+        claim.IsWitness = isAppointedWitness || remainsWitness;
         var decision = new LockNews(
             claim.Id.Number, LockOutcome.Granted, claim.Mode.Value, claim.Token, entry.Value,
-            isDelegated ? entry.Name : "", isWitness);
+            isDelegated ? entry.Name : "", isAppointedWitness);
         outbox.Add(claim.Id.Node, decision, effects);
     }
 

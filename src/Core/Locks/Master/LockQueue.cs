@@ -46,7 +46,7 @@ internal sealed class LockQueue
     /// <summary>
     /// The wait-for edges: each waiting claim waits for the holders that block it, and for the claims ahead of it.
     /// </summary>
-    public IEnumerable<LockWait> Waits
+    public IEnumerable<LockWait> WaitForEdges
     {
         get
         {

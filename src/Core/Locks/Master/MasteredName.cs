@@ -47,11 +47,11 @@ internal sealed class MasteredName(string name)
     /// <summary>
     /// Returns the value and writer to pass to the next master; null if this master does not know them for certain.
     /// </summary>
-    /// <param name="isOpen">Whether this master grants locks, and so knows every change of the value.</param>
-    public BroughtValue? GetValueForNextView(bool isOpen)
+    /// <param name="isGrantingLocks">Whether this master grants locks, and so knows every change of the value.</param>
+    public BroughtValue? GetValueForNextView(bool isGrantingLocks)
     {
-        Invariant.That(isOpen || DeferredOrders is null);
-        if (!isOpen) return _inheritedReport;
+        Invariant.That(isGrantingLocks || DeferredOrders is null);
+        if (!isGrantingLocks) return _inheritedReport;
         if (Queue.IsEmpty) return null;
         var writer = Queue.Granted.FirstOrDefault(claim => claim.Mode?.IsSoleWriter() == true);
         return new BroughtValue(name, Value, writer?.Id ?? default);

@@ -50,8 +50,8 @@ internal sealed class ValueWitnesses(ViewId view, LockNotifier notifier)
             if (!isWriteRequest) return false;
             entry.WriterActivity = WriterActivity.Stirred;
             if (!entry.HasWitness) return false;
-            foreach (var claim in entry.Queue.Granted.Where(each => each.IsWitness))
-                notifier.ReportOutcome(claim, LockOutcome.Dismissed, effects);
+            foreach (var heldLock in entry.Queue.Granted.Where(each => each.IsWitness))
+                notifier.ReportOutcome(heldLock, LockOutcome.Dismissed, effects);
             entry.DeferredOrders = [];
         }
 
@@ -89,10 +89,10 @@ internal sealed class ValueWitnesses(ViewId view, LockNotifier notifier)
 
         Invariant.That(entry.DeferredOrders is null && !entry.Queue.HasWriter);
         entry.WriterActivity = WriterActivity.Calm;
-        foreach (var claim in entry.Queue.Granted.Where(each => each.CanBeWitness && !each.IsWitness))
+        foreach (var heldLock in entry.Queue.Granted.Where(each => each.CanBeWitness && !each.IsWitness))
         {
-            claim.IsWitness = true;
-            notifier.ReportOutcome(claim, LockOutcome.Appointed, effects, entry.Value);
+            heldLock.IsWitness = true;
+            notifier.ReportOutcome(heldLock, LockOutcome.Appointed, effects, entry.Value);
         }
     }
 }

@@ -153,7 +153,7 @@ internal sealed class LockOutbox(NodeId self)
     /// Resetting the accepted serial makes all later messages from that node in this view look out of sequence, so they
     /// are dropped too.
     /// </summary>
-    public void Dispute(NodeId from, PostedMessage message, Effects effects)
+    public void ReportInconsistentMessage(NodeId from, PostedMessage message, Effects effects)
     {
         GetPeer(from).LastReceivedSerial = 0;
         effects.ReportInconsistent(from, message);

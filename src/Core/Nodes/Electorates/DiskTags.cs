@@ -13,7 +13,7 @@ internal static class DiskTags
     private const ulong TagMask = (1UL << BitsPerTag) - 1;
 
     /// <summary>Returns the nonzero tag for a disk's id; zero for the id zero, of a disk that was not read.</summary>
-    public static ulong ComputeTag(ulong device) => device == 0 ? 0 : device % TagMask + 1;
+    public static ulong ComputeTag(ulong deviceId) => deviceId == 0 ? 0 : deviceId % TagMask + 1;
 
     /// <summary>Returns the tags that are packed in an identity.</summary>
     public static IEnumerable<ulong> Unpack(ulong identity)

@@ -39,7 +39,8 @@ public sealed partial record ViewElectorates(
     /// <param name="configuration">The configuration that the members have agreed to use for this view.</param>
     /// <param name="getReport">Returns a member's report; null if it neither has nor wants an electorate.</param>
     internal static ViewElectorates Combine(
-        NodeSet members, ClusterConfiguration configuration, Func<NodeId, ElectorateReport?> getReport, bool inherits)
+        NodeSet members, ClusterConfiguration configuration, Func<NodeId, ElectorateReport?> getReport,
+        bool followsQuorateView)
     {
         var majorityOnly = Electorate.CreateMajorityOnly(configuration);
         var history = ElectorateHistory.Initial;
@@ -70,7 +71,7 @@ public sealed partial record ViewElectorates(
             ? wantedByMember[0].AsSuccessorOf(history.Newest, members)
             : null;
         return new ViewElectorates(
-            history, target, configuration.MemberNodes, newestCaughtUpView, caughtUpMembers, inherits);
+            history, target, configuration.MemberNodes, newestCaughtUpView, caughtUpMembers, followsQuorateView);
     }
 
     /// <summary>

@@ -67,7 +67,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     private bool _isRequestingLeases;
 
     // The members whose grants say that they wait for fencing before they reassign anything.
-    private NodeSet _waitingForFencing;
+    private NodeSet _membersRelyingOnFencing;
 
     // Whether a LeaseRenewalDue timer is running.
     private bool _isRenewalTimerSet;
@@ -159,7 +159,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         // lease is then over, even if this node's clock says otherwise, as it does after the machine was suspended.
         var wasReportedExpired = granted.ExpiredIn.CompareTo(_lastConfirmedView) > 0;
         if (wasReportedExpired) EndLease(effects);
-        if (granted.WaitsForFencing) _waitingForFencing += from;
+        if (granted.WaitsForFencing) _membersRelyingOnFencing += from;
         RecordGrant(now, from, new Instant(granted.Until), effects);
     }
 
@@ -175,7 +175,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         configuration = next;
         var wasNeeded = _doesConfigurationNeedLeases;
         _doesConfigurationNeedLeases = IsNeededIn(next);
-        _waitingForFencing = NodeSet.Empty;
+        _membersRelyingOnFencing = NodeSet.Empty;
         if (_doesConfigurationNeedLeases && !wasNeeded) StartUsingLeases(now, effects);
     }
 
@@ -209,9 +209,9 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         _quorumDecision = decided;
         if (view.Id != previousView?.Id)
         {
-            if (view.Electorates is not null) PromiseUnknownLeases(now, view, previousView);
+            if (view.Electorates is not null) AssumeLeasesOfAbsentNodes(now, view, previousView);
             _expiredNodes = NodeSet.Empty;
-            _waitingForFencing = NodeSet.Empty;
+            _membersRelyingOnFencing = NodeSet.Empty;
             foreach (var node in view.Nodes) _peers[node.Index].GrantedUntil = null;
 
             // A node that has just been lost may have renewed its lease without this node's grant: if the previous view
@@ -234,7 +234,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     /// was in. This node knows of the lease only if it was in the directly preceding view, and the lease was requested
     /// there or had expired there (scenario <c>a-long-absence-does-not-shorten-the-wait-for-a-lock</c>).
     /// </remarks>
-    private void PromiseUnknownLeases(Instant now, View view, View? previousView)
+    private void AssumeLeasesOfAbsentNodes(Instant now, View view, View? previousView)
     {
         foreach (var node in ConfiguredMembers - view.Nodes)
         {
@@ -261,7 +261,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         if (IsBelowLeaseLevel(view) && !IsViewConfirmedByHeartbeats(view)) return;
 
         // Give up leases once a write quorum relies on fencing instead.
-        if (!_doesConfigurationNeedLeases && IsWriteQuorum(_waitingForFencing + self, view))
+        if (!_doesConfigurationNeedLeases && IsWriteQuorum(_membersRelyingOnFencing + self, view))
         {
             _isRequestingLeases = false;
             _lease = null;

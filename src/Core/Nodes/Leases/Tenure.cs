@@ -42,7 +42,7 @@ internal sealed class Tenure(ComponentContext context)
     /// Whether it is confirmed that the members of the current view have reassigned nothing that this node's clients
     /// hold. A lease from an earlier view does not show that; it must have been renewed in the current one.
     /// </summary>
-    public bool IsConfirmed => !_needsLease || _lease?.View == _view;
+    public bool IsOwnershipConfirmed => !_needsLease || _lease?.View == _view;
 
     /// <summary>The nodes outside the view that a device or an operator has confirmed as fenced.</summary>
     public NodeSet Fenced => _absentNodes.Current.Fenced & context.Configuration.MemberNodes;
@@ -91,7 +91,7 @@ internal sealed class Tenure(ComponentContext context)
                 break;
             case ClientLeaseWaived:
                 // Fencing has replaced leases, so there is no longer a renewal to wait for.
-                var wasConfirmed = IsConfirmed;
+                var wasConfirmed = IsOwnershipConfirmed;
                 _lease = null;
                 _needsLease = false;
                 if (!hasExpired && !wasConfirmed) return ClientLeaseChange.Confirmed;

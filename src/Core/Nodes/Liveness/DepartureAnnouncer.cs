@@ -13,7 +13,7 @@ internal sealed class DepartureAnnouncer(TimingOptions timing)
     // The peers that may not have received the goodbye yet.
     private NodeSet _unawarePeers;
     private Instant _deadline;
-    private bool _hasEnded;
+    private bool _hasFinished;
 
     public bool HasBegun { get; private set; }
 
@@ -24,7 +24,7 @@ internal sealed class DepartureAnnouncer(TimingOptions timing)
     public NodeSet Fenced { get; set; }
 
     /// <summary>Whether this node detaches: its daemon stops, but its resources keep running.</summary>
-    public bool Detaches { get; set; }
+    public bool IsDetaching { get; set; }
 
     public void ApplyTiming(TimingOptions next) => timing = next;
 
@@ -59,13 +59,13 @@ internal sealed class DepartureAnnouncer(TimingOptions timing)
     }
 
     private Message CreateGoodbye(ulong incarnation) =>
-        Detaches ? new DetachGoodbye(incarnation) : new Goodbye(incarnation);
+        IsDetaching ? new DetachGoodbye(incarnation) : new Goodbye(incarnation);
 
     private void FinishIfDone(Instant now, Effects effects)
     {
         var isStillWaiting = !_unawarePeers.IsEmpty && now < _deadline;
-        if (_hasEnded || isStillWaiting) return;
-        _hasEnded = true;
+        if (_hasFinished || isStillWaiting) return;
+        _hasFinished = true;
         effects.Raise(new GoodbyeSaid());
     }
 }

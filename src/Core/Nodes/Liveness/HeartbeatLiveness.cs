@@ -44,7 +44,7 @@ public sealed class HeartbeatLiveness(
 
     // By node index: the last heartbeat of each node. This node's entry is the heartbeat that it currently sends.
     private Heartbeat[] _lastHeartbeats = [.. Enumerable.Repeat(Heartbeat.None, members.IndexLimit)];
-    private NodeSet _others = members - self;
+    private NodeSet _peers = members - self;
     private ulong _incarnation;
 
     // What membership wants the heartbeats to announce, such as the id and the protocol level of the current view.
@@ -80,14 +80,14 @@ public sealed class HeartbeatLiveness(
     public IEnumerable<string> Warnings => this.GetFindingTexts();
 
     IEnumerable<Finding> IFindingSource.Findings =>
-        Reporter.Findings.Concat(_historyFilter.FindingsAbout(_others, nameOf))
-            .Concat(_incarnationFilter.FindingsAbout(_others, nameOf));
+        Reporter.Findings.Concat(_historyFilter.FindingsAbout(_peers, nameOf))
+            .Concat(_incarnationFilter.FindingsAbout(_peers, nameOf));
 
     public IEnumerable<StatusValue> Status => Reporter.GetStatusValues();
 
     /// <summary>Describes the peers for the log and the status. It is created on first use.</summary>
     private PeerReporter Reporter =>
-        field ??= new(self, _others, _failureDetector, _roundTrips, _slowDiskDetector, _sizeProber, _lastHeartbeats,
+        field ??= new(self, _peers, _failureDetector, _roundTrips, _slowDiskDetector, _sizeProber, _lastHeartbeats,
             nameOf, networks ?? []);
 
     public void Step(in Input input, Effects effects)
@@ -110,7 +110,7 @@ public sealed class HeartbeatLiveness(
                 Reporter.Receive(input.Now, input.From, beat);
                 break;
             case DeliveryStalled or ProbesAsked or SizeProbe when _announcement.Level >= FeatureLevel.SizeProbes:
-                if (input.Event is not Message || _others.Contains(input.From)) _sizeProber.Step(input, effects);
+                if (input.Event is not Message || _peers.Contains(input.From)) _sizeProber.Step(input, effects);
                 break;
             case SilenceDue due when input.Now - due.At <= _failureDetector.Processor.Tolerance:
                 // If this timer is itself late, the check waits for the next heartbeat, after pending messages are
@@ -189,8 +189,8 @@ public sealed class HeartbeatLiveness(
 
     private void OnDeparting(Instant now, Departing departing, Effects effects)
     {
-        _departure.Detaches = departing.Detaches;
-        _departure.Begin(now, _others, new Connectivity(self, [.. _lastHeartbeats]), _incarnation, effects);
+        _departure.IsDetaching = departing.Detaches;
+        _departure.Begin(now, _peers, new Connectivity(self, [.. _lastHeartbeats]), _incarnation, effects);
     }
 
     public void Describe(StateText state)
@@ -204,7 +204,7 @@ public sealed class HeartbeatLiveness(
         _failureDetector.HasCarrier = carrier.IsUp;
         Reporter.HasUpdates = true;
         _impairment.Update(new Connectivity(self, [.. _lastHeartbeats]), carrier.IsUp, effects);
-        foreach (var peer in _others) _failureDetector[peer].IsCutOffByCarrierLoss = !carrier.IsUp && !MayActAlone;
+        foreach (var peer in _peers) _failureDetector[peer].IsCutOffByCarrierLoss = !carrier.IsUp && !MayActAlone;
         foreach (var peer in Hears) OnFailureHint(now, peer, effects);
     }
 
@@ -213,13 +213,14 @@ public sealed class HeartbeatLiveness(
     {
         switch (input.Event)
         {
-            case IncarnationTooLow low when low.Incarnation == _incarnation && low.Last > _incarnation:
+            case IncarnationTooLow rejection
+                when rejection.Incarnation == _incarnation && rejection.Last > _incarnation:
                 // A peer remembers a later incarnation of this node (Last), so restart with a higher number.
                 if (_departure.HasBegun || !_compatibility.SupportedLevels.Contains(FeatureLevel.IncarnationFloors))
                     break;
                 effects.Raise(new IncarnationRefused(
                     $"had a higher incarnation before, as {nameOf(input.From)} remembers: its disk is new or has gone "
-                    + "back, and its clock may be behind", low.Last));
+                    + "back, and its clock may be behind", rejection.Last));
                 break;
             case IncarnationsKnown known:
                 _incarnationFilter.MergeIncarnations(known.Last);
@@ -239,12 +240,12 @@ public sealed class HeartbeatLiveness(
     private void OnReconfigured(Instant now, ClusterConfiguration next, Effects effects)
     {
         Invariant.That(next.AllNodes.Contains(self));
-        var previousOthers = _others;
-        _others = next.AllNodes - self;
+        var previousPeers = _peers;
+        _peers = next.AllNodes - self;
         _lastHeartbeats = Heartbeat.RestrictTo(_lastHeartbeats, next.AllNodes);
-        _failureDetector.ApplyPeers(_others);
+        _failureDetector.ApplyPeers(_peers);
         _roundTrips.ApplyNodes(next.AllNodes);
-        Reporter.Reconfigure(_others, _lastHeartbeats, next.Networks);
+        Reporter.Reconfigure(_peers, _lastHeartbeats, next.Networks);
         var changeDeadline = _compatibility.ApplyConfiguration(now, next);
         _failureDetector.Timing.ApplyTiming(now, next.Timing, changeDeadline);
         _failureDetector.UsesFastDetection = next.Timing.UsesFastDetection;
@@ -253,12 +254,12 @@ public sealed class HeartbeatLiveness(
         MayActAlone = LivenessKinds.AllowsActingWithoutMajority(next);
         _sentAnnouncement = null;
         SendHeartbeat(now, effects);
-        if (_others != previousOthers && !_departure.HasBegun) RaiseConnectivityChanged(effects);
+        if (_peers != previousPeers && !_departure.HasBegun) RaiseConnectivityChanged(effects);
     }
 
     private void OnHeartbeat(Instant now, NodeId from, Heartbeat heartbeat, Effects effects)
     {
-        if (!_others.Contains(from)) return;
+        if (!_peers.Contains(from)) return;
         if (_departure.HasBegun)
         {
             // A peer that no longer hears this node has noticed its departure.
@@ -270,7 +271,7 @@ public sealed class HeartbeatLiveness(
 
         // Check the history first: the incarnations that we remember do not apply to a node from another history.
         var hasSameHistory = _historyFilter.TryAdmit(now, from, heartbeat, _lastHeartbeats[self.Index], effects);
-        _historyFilter.UpdateRivals(now, _others, _failureDetector.Timing.Token, effects);
+        _historyFilter.UpdateRivals(now, _peers, _failureDetector.Timing.Token, effects);
         if (!hasSameHistory) return;
         if (!_incarnationFilter.TryAdmit(from, heartbeat, peer.Incarnation, Hears.Contains(from), effects)) return;
         if (!_compatibility.CheckCompatible(
@@ -283,7 +284,7 @@ public sealed class HeartbeatLiveness(
         // Drop invalid heartbeats. Incarnations start at one, and only a peer with a different configuration can hear
         // nodes that ours lacks.
         var hasSameConfiguration = heartbeat.Configuration == _compatibility.ConfigurationHash;
-        var nodes = _others + self;
+        var nodes = _peers + self;
         var hearsUnknownNodes = hasSameConfiguration && !nodes.Contains(heartbeat.Hears);
         if (heartbeat.Incarnation == 0 || hearsUnknownNodes) return;
         heartbeat = heartbeat.RestrictTo(nodes);
@@ -319,12 +320,12 @@ public sealed class HeartbeatLiveness(
     {
         var isUnchanged = _lastHeartbeats[from.Index].SaysTheSameAs(heartbeat);
         var droppedByPeer = _lastHeartbeats[from.Index].Hears - heartbeat.Hears;
-        var noLongerHeard = droppedByPeer & Hears;
+        var droppedOnlyByPeer = droppedByPeer & Hears;
         if (!isUnchanged) _lastHeartbeats[from.Index] = heartbeat;
 
         // Send an extra heartbeat to the nodes that this node still hears, but the peer has stopped hearing. If such a
         // node's daemon has ended, its machine answers that the port is closed, which speeds up the detection.
-        effects.Send(noLongerHeard, _lastHeartbeats[self.Index]);
+        effects.Send(droppedOnlyByPeer, _lastHeartbeats[self.Index]);
 
         // While this node is on probation, it ignores new contacts. The first heartbeat of an ignored peer marks the
         // peer as returning. Its later heartbeats leave it in that state.
@@ -383,9 +384,9 @@ public sealed class HeartbeatLiveness(
         var previousHeartbeat = _lastHeartbeats[self.Index];
         _failureDetector.Processor.OnTimer(timerDelay);
         _failureDetector.UpdateLossyLinks(now);
-        _historyFilter.UpdateRivals(now, _others, _failureDetector.Timing.Token, effects);
+        _historyFilter.UpdateRivals(now, _peers, _failureDetector.Timing.Token, effects);
         if (_slowDiskDetector.TryStartTestWrite(now)) effects.Raise(DiskAsked.Instance);
-        Doubts = _failureDetector.Lossy | (_sizeProber.NarrowPeers & _others);
+        Doubts = _failureDetector.Lossy | (_sizeProber.NarrowPeers & _peers);
         if (_slowDiskDetector.IsSlow) Doubts += self;
 
         // Send the heartbeat, and tell the membership component if it reports other faults than the previous one.
@@ -417,7 +418,7 @@ public sealed class HeartbeatLiveness(
         var silent = _failureDetector.FindSilent(now);
         if (_departure.HasBegun || silent.IsEmpty) return false;
         _failureDetector.Hears -= silent;
-        Invariant.That(_others.Contains(Hears));
+        Invariant.That(_peers.Contains(Hears));
         SendHeartbeat(now, effects);
         Reporter.HasUpdates = true;
         Reporter.ReportChanges(now, effects); // Report first, so that the log shows cause before effect.
@@ -454,7 +455,7 @@ public sealed class HeartbeatLiveness(
 
     private void OnGoodbye(Instant now, NodeId from, Event goodbye, Effects effects)
     {
-        if (!_others.Contains(from) || !_failureDetector[from].WasEverHeard) return;
+        if (!_peers.Contains(from) || !_failureDetector[from].WasEverHeard) return;
         if (_departure.HasBegun)
         {
             _departure.StopWaitingFor(from, now, effects);
@@ -516,7 +517,7 @@ public sealed class HeartbeatLiveness(
 
         // Only the first heartbeat of a round carries an echo, which measures the round-trip time.
         if (previousHeartbeat.Round != round) outgoing = outgoing with { Echo = _roundTrips.BeginRound(now, round) };
-        effects.Send(_others, outgoing);
+        effects.Send(_peers, outgoing);
     }
 
     private void RaiseConnectivityChanged(Effects effects)

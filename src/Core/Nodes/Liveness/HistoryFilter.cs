@@ -103,7 +103,7 @@ internal sealed class HistoryFilter
     /// </summary>
     public void Handle(NodeId from, HistoryDiffers differs)
     {
-        if (_peers.ElementAtOrDefault(from.Index) is { } peer) peer.ForeignIncarnation = differs.Incarnation;
+        if (_peers.ElementAtOrDefault(from.Index) is { } peer) peer.RefusingIncarnation = differs.Incarnation;
     }
 
     /// <summary>
@@ -124,7 +124,7 @@ internal sealed class HistoryFilter
 
         // The relation says what the peer's history is to this node's: the same, an ancestor (before a recovery or
         // restore), a descendant (after one), a sibling (another recovery or restore), or foreign (another cluster).
-        var hasRefusedThisNode = peer.ForeignIncarnation == peerHeartbeat.Incarnation;
+        var hasRefusedThisNode = peer.RefusingIncarnation == peerHeartbeat.Incarnation;
         var ownLineage = new Lineage(OwnReport.Cluster, Generation, ownHeartbeat.Level);
         peer.Relation = mustRefusePeer || hasRefusedThisNode
             ? HistoryRelation.Foreign
@@ -156,7 +156,7 @@ internal sealed class HistoryFilter
     /// Recomputes the rivals from the peers heard within the timeout. Raises <see cref="RivalsChanged"/> if they have
     /// changed, and <see cref="RivalsGone"/> if this node no longer needs to stand down.
     /// </summary>
-    public void UpdateRivals(Instant now, NodeSet others, TimeSpan timeout, Effects effects)
+    public void UpdateRivals(Instant now, NodeSet configuredPeers, TimeSpan timeout, Effects effects)
     {
         var hasNothingToTrack =
             _unrelatedPeers.IsEmpty && _stoodDownFor.IsEmpty && ReferenceEquals(_rivals, RivalsChanged.None);
@@ -167,7 +167,7 @@ internal sealed class HistoryFilter
         var contending = NodeSet.Empty;
         var nonRivals = NodeSet.Empty;
         var isOwnHistoryServed = false;
-        foreach (var node in others)
+        foreach (var node in configuredPeers)
         {
             if (_peers.ElementAtOrDefault(node.Index) is not { } peer || now - peer.LastHeardAt > timeout) continue;
             isOwnHistoryServed |= peer is { Relation: HistoryRelation.Same, State: ServiceState.Serving };
@@ -179,7 +179,7 @@ internal sealed class HistoryFilter
         // A node that has stood down may take part again in either of two cases:
         // 1. A peer serves this node's history.
         // 2. No rival serves, and each configured node for which this node stood down is heard to be no rival now.
-        var haveRivalsGivenUp = serving.IsEmpty && nonRivals.Contains(_stoodDownFor & others);
+        var haveRivalsGivenUp = serving.IsEmpty && nonRivals.Contains(_stoodDownFor & configuredPeers);
         if (!_stoodDownFor.IsEmpty && (isOwnHistoryServed || haveRivalsGivenUp))
         {
             _stoodDownFor = NodeSet.Empty;
@@ -199,9 +199,9 @@ internal sealed class HistoryFilter
     }
 
     /// <summary>Returns a warning for each rejected peer, or none if this node has stood down itself.</summary>
-    public IEnumerable<Finding> FindingsAbout(NodeSet others, Func<NodeId, string> nameOf)
+    public IEnumerable<Finding> FindingsAbout(NodeSet configuredPeers, Func<NodeId, string> nameOf)
     {
-        var nodes = _hasStartedStoodDown ? NodeSet.Empty : others;
+        var nodes = _hasStartedStoodDown ? NodeSet.Empty : configuredPeers;
         return nodes.Select(node => FindRejectionWarning(node, nameOf)).OfType<Finding>();
     }
 
@@ -240,7 +240,7 @@ internal sealed class HistoryFilter
         public Instant LastHeardAt { get; set; }
 
         /// <summary>The peer's incarnation that has sent <see cref="HistoryDiffers"/>; null if none has.</summary>
-        public ulong? ForeignIncarnation { get; set; }
+        public ulong? RefusingIncarnation { get; set; }
 
         public bool HasStoodDown => State == ServiceState.Yielded || Generation?.Role == GenerationRole.StoodDown;
     }

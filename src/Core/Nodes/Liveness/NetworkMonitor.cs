@@ -24,7 +24,7 @@ internal sealed class NetworkMonitor(NodeId self, IReadOnlyList<string> names)
         var impaired = new NodeSet[names.Count];
         for (var network = 0; network < names.Count; network++)
             foreach (var peer in peers)
-                if (_peers[peer.Index]?.IsImpairedHere(network) == true)
+                if (_peers[peer.Index]?.IsImpairedInbound(network) == true)
                     impaired[network] += peer;
         for (var network = 0; network < names.Count; network++)
             effects.Send(peers, new NetworkBeat(network, incarnation, beatNumber, impaired));

@@ -23,10 +23,10 @@ internal sealed class PeerNetworkTracker(NodeId self, int networkCount)
     private Instant _newestAt;
 
     /// <summary>Whether the network is lossy or down for the packets from the peer to this node.</summary>
-    public bool IsImpairedHere(int network) => _networks[network].Condition != NetworkCondition.Up;
+    public bool IsImpairedInbound(int network) => _networks[network].Condition != NetworkCondition.Up;
 
     /// <summary>Whether the network is lossy or down in either direction.</summary>
-    public bool IsImpaired(int network) => IsImpairedHere(network) || _networks[network].IsImpairedThere;
+    public bool IsImpaired(int network) => IsImpairedInbound(network) || _networks[network].IsImpairedOutbound;
 
     /// <summary>Records a beat. One that arrives after its successor is late, and counts as lost.</summary>
     /// <returns>True if the condition of a network has changed, at either end.</returns>
@@ -58,7 +58,7 @@ internal sealed class PeerNetworkTracker(NodeId self, int networkCount)
         Invariant.That(state.MissedBits <= WindowMask);
         return new NetworkEvidence(
             name, state.Condition, now - state.LastHeard, BitOperations.PopCount(state.MissedBits), state.Lag,
-            state.IsImpairedThere);
+            state.IsImpairedOutbound);
     }
 
     /// <summary>
@@ -95,7 +95,7 @@ internal sealed class PeerNetworkTracker(NodeId self, int networkCount)
         for (var network = 0; network < networkCount; network++)
         {
             ref var state = ref _networks[network];
-            var before = (state.Condition, state.IsImpairedThere);
+            var before = (state.Condition, state.IsImpairedOutbound);
             if (isOutsideBurst)
             {
                 var missedBit = state.HasNewestBeat ? 0U : 1U;
@@ -105,8 +105,8 @@ internal sealed class PeerNetworkTracker(NodeId self, int networkCount)
             state.HasNewestBeat = false;
             state.Condition = GetNextCondition(state.Condition, state.MissedBits);
             // The beat lists, for each network, the nodes that the peer hears badly or not at all.
-            state.IsImpairedThere = network < beat.Impaired.Count && beat.Impaired[network].Contains(self);
-            hasChanged |= before != (state.Condition, state.IsImpairedThere);
+            state.IsImpairedOutbound = network < beat.Impaired.Count && beat.Impaired[network].Contains(self);
+            hasChanged |= before != (state.Condition, state.IsImpairedOutbound);
         }
 
         _newest = (beat.Incarnation, beat.Number);
@@ -120,8 +120,10 @@ internal sealed class PeerNetworkTracker(NodeId self, int networkCount)
     /// <param name="Condition">This node's verdict on the packets from the peer.</param>
     /// <param name="LastHeard">When the last timely beat arrived on this network; null if none has.</param>
     /// <param name="Lag">How much later that beat arrived than on the fastest network.</param>
-    /// <param name="IsImpairedThere">Whether the peer finds the network lossy or down for this node's packets.</param>
+    /// <param name="IsImpairedOutbound">
+    /// Whether the peer finds the network lossy or down for this node's packets.
+    /// </param>
     private record struct Link(
         NetworkCondition Condition, uint MissedBits, bool HasNewestBeat, Instant? LastHeard, TimeSpan Lag,
-        bool IsImpairedThere);
+        bool IsImpairedOutbound);
 }

@@ -172,7 +172,8 @@ internal sealed class AcceptorState(NodeSet knownNodes)
         if (Level >= FeatureLevel.NewDisks) RecentPromises ??= PromiseMemory.ForNewStore(HasNewStore ? _storeId : 0);
 
         // A view without other members is not recorded, because no peer can remember it.
-        if (propose.Members.Count > 1) RecentPromises = RecentPromises?.With(new PromiseMark(_incarnation, Epoch));
+        if (propose.Members.Count > 1)
+            RecentPromises = RecentPromises?.WithPromise(new PromiseMark(_incarnation, Epoch));
         Invariant.That(PreviousPromisedView.Epoch < Epoch, PreviousPromisedView.Epoch, Epoch);
         // The next proposal uses at least HighestSeenLevel, and must not be below the level that this node promised.
         Invariant.That(Level <= HighestSeenLevel, Level, HighestSeenLevel);
@@ -213,7 +214,7 @@ internal sealed class AcceptorState(NodeSet knownNodes)
         if (view.Level < FeatureLevel.NewDisks) return;
         var hasUnrecordedIncarnation = RecentPromises is not null && !RecentPromises.KnowsIncarnationsOf(view, self);
         if (hasUnrecordedIncarnation) effects.After(TimeSpan.Zero, new MemoryDue());
-        RecentPromises = RecentPromises?.With(view);
+        RecentPromises = RecentPromises?.WithPromise(view);
 
         // Update this node's newcomer status. WentBack lists the members whose stores were found to be rolled back.
         var statusBefore = (HasNewStore, _hasMetCluster);

@@ -427,7 +427,8 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState acc
         // The oldest member of a view coordinates, so the view lists poor coordinators as its youngest members: those
         // with a slow disk, a bad link or a broken link, and those that have asked to hand over coordination.
         var poorCoordinators =
-            contacts.UnfitToLead | (contacts.MembersWithPendingBreaks - state.Self) | state.DemotedNodes;
+            contacts.UnfitToLead | (contacts.MembersWithLinksInGracePeriod - state.Self)
+                | state.NodesYieldingCoordination;
         poorCoordinators |= state.Complaints.DemotedNodes;
         var quorateView = state.Electorates.HasWonQuorum ? state.View : null;
         var view =

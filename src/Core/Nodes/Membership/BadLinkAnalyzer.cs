@@ -31,11 +31,11 @@ internal readonly struct BadLinkAnalyzer(Connectivity connectivity, NodeSet hear
             var badPeers = connectivity.BadLinksOf(node, peers, peers & connectivity.Reachable);
             if (badPeers.Count > 1) lossy += node;
         }
-        return lossy.IsEmpty || MayLeaveOut(lossy) ? lossy : NodeSet.Empty;
+        return lossy.IsEmpty || HasQuorumWithout(lossy) ? lossy : NodeSet.Empty;
     }
 
     /// <summary>Whether the heard nodes still have an outright quorum without the given ones.</summary>
-    public bool MayLeaveOut(NodeSet nodes) => votes.HasOutrightQuorum(heardNodes - nodes);
+    public bool HasQuorumWithout(NodeSet nodes) => votes.HasOutrightQuorum(heardNodes - nodes);
 
     /// <summary>Whether these are two nodes with the same votes.</summary>
     public bool AreEqualPair(NodeSet nodes)

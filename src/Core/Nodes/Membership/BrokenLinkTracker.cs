@@ -15,8 +15,8 @@ namespace Ocf.Nodes;
 internal sealed class BrokenLinkTracker
 {
     // The broken links of this update and of the previous one. The two lists are swapped to avoid allocations.
-    private List<BrokenLink> _breaks = [];
-    private List<BrokenLink> _previousBreaks = [];
+    private List<BrokenLink> _brokenLinks = [];
+    private List<BrokenLink> _previousBrokenLinks = [];
 
     // By node index: the peers to which that node's links have been lossy or broken since the first link broke.
     private NodeSet[] _troubledPeers = [];
@@ -53,13 +53,13 @@ internal sealed class BrokenLinkTracker
         TimingOptions timing,
         Effects effects)
     {
-        RecordBreaks(now, members, contacts, timing, effects);
-        if (_breaks.Count == 0) Array.Clear(_troubledPeers);
-        FaultyNode = _breaks.Count == 0 ? NodeSet.Empty : FindFaultyNode(connectivity, members, contacts);
+        RecordBrokenLinks(now, members, contacts, timing, effects);
+        if (_brokenLinks.Count == 0) Array.Clear(_troubledPeers);
+        FaultyNode = _brokenLinks.Count == 0 ? NodeSet.Empty : FindFaultyNode(connectivity, members, contacts);
         ExpiredEnds = FindExpiredEnds(now, timing);
         UpdateOverdue(now, timing, effects);
         EndsInGracePeriod = NodeSet.Empty;
-        foreach (var (first, second, _) in _breaks)
+        foreach (var (first, second, _) in _brokenLinks)
         {
             // Once the grace period of one of a node's links has expired, its other broken links get no more time.
             if (ExpiredEnds.Contains(first) || ExpiredEnds.Contains(second)) continue;
@@ -90,10 +90,11 @@ internal sealed class BrokenLinkTracker
     }
 
     /// <summary>Rebuilds the list of broken links, and starts the grace period of each new one.</summary>
-    private void RecordBreaks(Instant now, NodeSet members, NodeSet[] contacts, TimingOptions timing, Effects effects)
+    private void RecordBrokenLinks(
+        Instant now, NodeSet members, NodeSet[] contacts, TimingOptions timing, Effects effects)
     {
-        (_breaks, _previousBreaks) = (_previousBreaks, _breaks);
-        _breaks.Clear();
+        (_brokenLinks, _previousBrokenLinks) = (_previousBrokenLinks, _brokenLinks);
+        _brokenLinks.Clear();
         foreach (var first in members)
         {
             foreach (var second in members - contacts[first.Index] - first)
@@ -103,7 +104,7 @@ internal sealed class BrokenLinkTracker
                 var isNewBreak = since == now;
                 var gracePeriod = timing.Patience;
                 if (isNewBreak) effects.After(gracePeriod, LookDue.Instance);
-                _breaks.Add(new BrokenLink(first, second, since));
+                _brokenLinks.Add(new BrokenLink(first, second, since));
             }
         }
     }
@@ -123,7 +124,7 @@ internal sealed class BrokenLinkTracker
 
         // Suspect only a node that is an end of every broken link, because excluding any other would leave broken links
         // (scenario several-cuts-leave-the-group-with-most-votes).
-        foreach (var link in _breaks) suspects &= NodeSet.Of(link.First) + link.Second;
+        foreach (var link in _brokenLinks) suspects &= NodeSet.Of(link.First) + link.Second;
         return suspects.Count == 1 ? suspects : NodeSet.Empty;
     }
 
@@ -135,11 +136,11 @@ internal sealed class BrokenLinkTracker
     {
         var gracePeriod = timing.Patience;
         var timeout = gracePeriod;
-        foreach (var link in _breaks)
+        foreach (var link in _brokenLinks)
             if (now - link.Since >= gracePeriod)
                 timeout = gracePeriod - timing.Heartbeat - timing.Heartbeat;
         var ends = NodeSet.Empty;
-        foreach (var link in _breaks)
+        foreach (var link in _brokenLinks)
             if (now - link.Since >= timeout)
                 ends = ends + link.First + link.Second;
         Invariant.That(ends.Count != 1, ends);
@@ -150,7 +151,7 @@ internal sealed class BrokenLinkTracker
     private Instant? FindBreakTime(NodeId first, NodeId second)
     {
         Invariant.That(first.Index < second.Index, first, second);
-        foreach (var link in _previousBreaks)
+        foreach (var link in _previousBrokenLinks)
             if (link.First == first && link.Second == second)
                 return link.Since;
         return null;

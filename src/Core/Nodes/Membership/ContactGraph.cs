@@ -43,16 +43,16 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     private NodeSet _omittedSlowNodes;
 
     // The lossy members that lose large packets, if another member can coordinate.
-    private NodeSet _losingLargePackets;
+    private NodeSet _membersLosingLargePackets;
 
     // The nodes found to have a new disk since the view was installed. Their votes do not count yet.
-    private NodeSet _newDisks;
+    private NodeSet _nodesWithNewDisks;
 
     // The nodes that only other nodes hear. They lose ties in IsPreferred. Empty while some view may have quorum.
     private NodeSet _indirectlyHeardNodes;
 
     // The ends of bad links. They lose ties in IsPreferred. Empty while some view may have quorum.
-    private NodeSet _withBadLinks;
+    private NodeSet _badLinkEnds;
 
     // The installed view, and when it was first seen.
     private (ViewId View, Instant Since) _currentView;
@@ -79,7 +79,7 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     public NodeSet Candidates => _candidates;
 
     /// <summary>The ends of the broken links that are still in their grace period, and so may heal.</summary>
-    public NodeSet MembersWithPendingBreaks => _brokenLinks.EndsInGracePeriod;
+    public NodeSet MembersWithLinksInGracePeriod => _brokenLinks.EndsInGracePeriod;
 
     /// <summary>Whether a member of the view is gone, or has been out of contact with another for too long.</summary>
     public bool HasLostMember { get; private set; }
@@ -97,7 +97,7 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     /// The members that the next failover may leave out, for a slow disk or lost large packets. Such a member must not
     /// be the coordinator: if it were left out, its successor would not know which resources it runs.
     /// </summary>
-    public NodeSet UnfitToLead => DispensableSlowNodes | _losingLargePackets;
+    public NodeSet UnfitToLead => DispensableSlowNodes | _membersLosingLargePackets;
 
     /// <summary>
     /// Whether the best connected group has a majority, whether or not it includes this node. False if this node is
@@ -134,7 +134,7 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
         _indirectlyHeardNodes = mayHaveQuorum ? NodeSet.Empty : _candidates - connectivity.Hears - self;
         _hasEarlierRelease = HasCandidateWithEarlierRelease(connectivity);
         var badLinkAnalyzer = new BadLinkAnalyzer(connectivity, _heardNodes, _votes);
-        _withBadLinks = mayHaveQuorum ? NodeSet.Empty : badLinkAnalyzer.BadLinkEnds;
+        _badLinkEnds = mayHaveQuorum ? NodeSet.Empty : badLinkAnalyzer.BadLinkEnds;
 
         // Step 2: exclude nodes. If another view has the quorum, its members judge the bad links, not this node.
         var excluded = NodeSet.Empty;
@@ -163,7 +163,7 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
             ? LossySelector.SelectNodesToDrop(
                 now, badLinkAnalyzer, QuorateMembers, view.InSameLifeAs(connectivity), configuration.Timing.Token)
             : NodeSet.Empty;
-        _losingLargePackets = FindMembersLosingLargePackets(connectivity);
+        _membersLosingLargePackets = FindMembersLosingLargePackets(connectivity);
         LeaveOutSlowDisks();
         Invariant.That(_candidates.Contains(self) && _heardNodes.Contains(_candidates), _candidates, self, _heardNodes);
     }
@@ -197,7 +197,7 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     private NodeSet FindMembersLosingLargePackets(Connectivity connectivity)
     {
         var fitMembers = QuorateMembers - _lossyNodes - SlowDisks;
-        var hasSuccessor = MembersWithPendingBreaks.IsEmpty && !fitMembers.IsEmpty;
+        var hasSuccessor = MembersWithLinksInGracePeriod.IsEmpty && !fitMembers.IsEmpty;
         if (!hasSuccessor || _lossyNodes.IsEmpty) return NodeSet.Empty;
 
         // NarrowAmong returns the members whose links to a majority of the members lose large packets.
@@ -238,7 +238,7 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
         // Take them back if the rest lack a majority, because a node that is heard may not be ready to join
         // (scenario a-slow-disk-is-kept-while-a-rebooted-member-cannot-vote).
         var group = FindOwnGroup(out var isOutsideBestGroup);
-        if (HasOutrightQuorum(group - _newDisks) || isOutsideBestGroup) return;
+        if (HasOutrightQuorum(group - _nodesWithNewDisks) || isOutsideBestGroup) return;
         _candidates |= _omittedSlowNodes;
         _omittedSlowNodes = NodeSet.Empty;
     }
@@ -274,16 +274,16 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     {
         Invariant.That(_candidates.Contains(group), _candidates, group);
         if (_hasEarlierRelease) return group.Lowest;
-        var oldest = FindHighestRanked(group);
-        var connected = group & (_ranking.GetNodesInSameView(oldest) - MembersWithPendingBreaks);
+        var highestRanked = FindHighestRanked(group);
+        var eligibleLeaders = group & (_ranking.GetNodesInSameView(highestRanked) - MembersWithLinksInGracePeriod);
 
         // Of the two ends of a broken link, the older would normally lead. But if the older end is lossy, the younger
         // end may not know that, and would wait for the older one instead of proposing. So neither end is chosen
         // (scenario the-end-of-a-cut-that-stays-need-not-know-why). The exception is this node itself: it does know
         // which end is lossy, and the others may be waiting for it (scenario the-end-of-a-cut-that-knows-why-leads).
         if (_brokenLinks.IsOverdue && _lossyNodes.Contains(FindHighestRanked(_brokenLinks.ExpiredEnds)))
-            connected -= _brokenLinks.ExpiredEnds - self;
-        return connected.IsEmpty ? oldest : FindHighestRanked(connected);
+            eligibleLeaders -= _brokenLinks.ExpiredEnds - self;
+        return eligibleLeaders.IsEmpty ? highestRanked : FindHighestRanked(eligibleLeaders);
     }
 
     /// <summary>
@@ -305,11 +305,11 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
 
     private NodeId FindHighestRanked(NodeSet group)
     {
-        var leader = group.Lowest;
+        var highestRanked = group.Lowest;
         foreach (var node in group)
-            if (_ranking.RanksBefore(node, leader))
-                leader = node;
-        return leader;
+            if (_ranking.RanksBefore(node, highestRanked))
+                highestRanked = node;
+        return highestRanked;
     }
 
     /// <summary>
@@ -321,7 +321,7 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
         if (view.Id != _currentView.View)
         {
             _currentView = (view.Id, now);
-            _newDisks = NodeSet.Empty;
+            _nodesWithNewDisks = NodeSet.Empty;
             effects.After(configuration.Timing.Consensus, LookDue.Instance);
         }
 
@@ -359,8 +359,8 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     public bool RecordNewDisk(NodeId node)
     {
         Invariant.That(!_omittedSlowNodes.Overlaps(_candidates), _omittedSlowNodes, _candidates);
-        var isNew = !_newDisks.Contains(node);
-        _newDisks += node;
+        var isNew = !_nodesWithNewDisks.Contains(node);
+        _nodesWithNewDisks += node;
         return isNew && !_omittedSlowNodes.IsEmpty;
     }
 
@@ -375,11 +375,12 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
 
     /// <summary>Weighs nodes by the view's electorates from now on. Returns true if that is a change.</summary>
     /// <remarks>If the electorates deny the view its quorum, they are ignored and the configured votes count.</remarks>
-    /// <param name="winners">The members of the view, once it is known to have quorum; otherwise null.</param>
-    public bool UseVotes(ViewQuorum? quorum, NodeSet? winners)
+    /// <param name="quorateMembers">The members of the view, once it is known to have quorum; otherwise null.</param>
+    public bool UseVotes(ViewQuorum? quorum, NodeSet? quorateMembers)
     {
         var before = (_votes.QuorumRules, _votes.QuorateMembers);
-        _votes = _votes with { QuorumRules = quorum?.Ruling.IsLost == false ? quorum : null, QuorateMembers = winners };
+        _votes = _votes with { QuorumRules = quorum?.Ruling.IsLost == false ? quorum : null,
+            QuorateMembers = quorateMembers };
         return before != (_votes.QuorumRules, _votes.QuorateMembers);
     }
 
@@ -407,14 +408,14 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     /// </summary>
     private void ExtendGroup(NodeSet pool, ref NodeSet group)
     {
-        var candidates = pool;
-        foreach (var chosen in group) candidates &= _contactsOf[chosen.Index];
-        while (!AreAllInContact(candidates))
+        var addable = pool;
+        foreach (var chosen in group) addable &= _contactsOf[chosen.Index];
+        while (!AreAllInContact(addable))
         {
-            var best = candidates.Lowest;
+            var best = addable.Lowest;
             var bestScore = -1L;
-            var nonLossy = candidates - _lossyNodes;
-            foreach (var node in nonLossy.IsEmpty ? candidates : nonLossy)
+            var nonLossy = addable - _lossyNodes;
+            foreach (var node in nonLossy.IsEmpty ? addable : nonLossy)
             {
                 // Score the group that the node and its contacts would form. The chance of quorum counts first, then
                 // the votes, then the number of nodes. Each weight exceeds anything that the later criteria can add.
@@ -431,10 +432,10 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
             }
 
             group += best;
-            candidates &= _contactsOf[best.Index];
+            addable &= _contactsOf[best.Index];
         }
 
-        group |= candidates;
+        group |= addable;
     }
 
     /// <summary>Breaks a tie between two equally well connected nodes. Returns true if the first one wins.</summary>
@@ -453,7 +454,7 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     {
         if (_indirectlyHeardNodes.Contains(node) != _indirectlyHeardNodes.Contains(other))
             return _indirectlyHeardNodes.Contains(other);
-        if (_withBadLinks.Contains(node) != _withBadLinks.Contains(other)) return _withBadLinks.Contains(other);
+        if (_badLinkEnds.Contains(node) != _badLinkEnds.Contains(other)) return _badLinkEnds.Contains(other);
         return _ranking.RanksBefore(node, other);
     }
 

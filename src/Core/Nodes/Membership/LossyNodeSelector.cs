@@ -59,7 +59,7 @@ internal sealed class LossyNodeSelector(BrokenLinkTracker brokenLinks)
         if (blamed.IsEmpty && links.AreEqualPair(brokenEnds) && !areAllEndsSuspects) blamed = _suspects & brokenEnds;
 
         // Drop the blamed node too, unless the remaining nodes would lose quorum.
-        return !blamed.IsEmpty && links.MayLeaveOut(lossy | blamed) ? lossy | blamed : lossy;
+        return !blamed.IsEmpty && links.HasQuorumWithout(lossy | blamed) ? lossy | blamed : lossy;
     }
 
     /// <summary>Makes the lossy nodes suspects, and clears each suspect that has long had no bad link.</summary>

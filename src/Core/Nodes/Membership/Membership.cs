@@ -32,7 +32,7 @@ namespace Ocf.Nodes;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Membership : IMembership, IDescribed, IFindingSource
 {
-    private static readonly FindingKind LevelHeldBack = new(
+    private static readonly FindingKind LevelHeldBackFinding = new(
         "protocol-level-held-back",
         "stays at protocol level {level} until all nodes are members at once, because an absent node may have an "
         + "earlier release{missing}",
@@ -108,7 +108,7 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
             var missingFeatures = view.Level < FeatureLevel.ReplicatedState
                 ? "; locks, groups and the replicated state need level 2"
                 : "";
-            return [LevelHeldBack.Of($"{view.Level}", missingFeatures)];
+            return [LevelHeldBackFinding.Of($"{view.Level}", missingFeatures)];
         }
     }
 
@@ -119,7 +119,7 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
 
         // The wait for a leader is over once this node has accepted a proposal, or has made its own.
         if (Phase == MembershipPhase.Promised || _agreement.Proposal is not null) _leaderWait = null;
-        if (Phase == MembershipPhase.Promised) _gracePeriod.OnPromised();
+        if (Phase == MembershipPhase.Promised) _gracePeriod.OnProposalAccepted();
         if (_agreement.Joiners != _reportedJoiners)
         {
             _reportedJoiners = _agreement.Joiners;
@@ -427,7 +427,7 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
         var leader = _state.Contacts.ChooseLeader(group);
         if (leader != _state.Self) AwaitLeader(leader, group, now, effects);
         else if (_agreement.MayProposeAt(now) && !ShouldWaitForBrokenLink(group))
-            _agreement.BeginProposal(group & Reachable, effects);
+            _agreement.BeginProposal(group & ReachableNodes, effects);
     }
 
     /// <summary>
@@ -437,7 +437,7 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
     private bool ShouldWaitForFounder(NodeSet group, bool isOutsideBestGroup)
     {
         var founder = _acceptor.Founder;
-        var isViewExpected = _agreement.CanInstall && (Reachable - _state.Refusals.RefusedNodes).Contains(founder);
+        var isViewExpected = _agreement.CanInstall && (ReachableNodes - _state.Refusals.RefusedNodes).Contains(founder);
 
         // Do not wait for a founder that is outside the group and whose links lose large packets, because its view
         // would not arrive (scenario a-node-that-loses-large-packets-stays-out-after-a-reboot).
@@ -452,7 +452,7 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
     private bool LosesLargePackets(NodeId node, NodeSet group) =>
         _state.Connectivity is { } connectivity && connectivity.NarrowAmong(group + node).Contains(node);
 
-    private NodeSet Reachable => (_state.Connectivity?.Reachable ?? NodeSet.Empty) + _state.Self;
+    private NodeSet ReachableNodes => (_state.Connectivity?.Reachable ?? NodeSet.Empty) + _state.Self;
 
     /// <summary>
     /// Whether to delay a proposal because part of the group is behind a broken link that may heal. The proposal waits
@@ -461,13 +461,14 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
     /// </summary>
     private bool ShouldWaitForBrokenLink(NodeSet group)
     {
-        if (Reachable.Contains(group)) return false;
+        if (ReachableNodes.Contains(group)) return false;
         if (!_state.Contacts.HasLostMember) return true;
-        return _state.Contacts.HasOutrightQuorum(group) && !_state.Contacts.HasOutrightQuorum(group & Reachable);
+        return _state.Contacts.HasOutrightQuorum(group) && !_state.Contacts.HasOutrightQuorum(group & ReachableNodes);
     }
 
     private bool IsNewViewNeeded(NodeSet group) =>
-        !_state.MatchesView(group) || _state.NeedsViewRenewal || _state.HasMemberBehind() || IsCoordinatorChangeNeeded;
+        !_state.MatchesView(group) || _state.NeedsViewRenewal || _state.HasMemberWithOlderBeacon()
+            || IsCoordinatorChangeNeeded;
 
     /// <summary>
     /// Whether an unfit coordinator should hand over, by becoming the youngest member of the next view. This requires a
@@ -498,7 +499,7 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
         // - Part of the group is behind a broken link. The leader may be waiting for a member that this node has lost.
         var timeout = _state.GetAgreementTimeout(group);
         var isUrgent = timeout <= _state.Timing.Consensus; // A view that is not urgent gets a multiple of Consensus.
-        var reachesWholeGroup = Reachable.Contains(group);
+        var reachesWholeGroup = ReachableNodes.Contains(group);
         if (!isUrgent || !reachesWholeGroup) timeout += _state.Timing.Patience;
 
         // Start the wait, or restart it for a new leader. Also restart it if the timeout has shrunk: the view has only

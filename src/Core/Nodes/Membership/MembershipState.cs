@@ -30,7 +30,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     // The remote nodes that this node should include when it proposes a view.
     private NodeSet _requestedRemotes;
 
-    // A new configuration whose timeouts are not in force yet, or null; see ApplyTimeouts.
+    // A new configuration whose timeouts are not in force yet, or null; see ApplyTimeoutsIfAllHaveThem.
     private ClusterConfiguration? _pendingConfiguration;
 
     // The nodes of the latest configuration, other than remote nodes, whether or not they are in the view.
@@ -107,8 +107,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// moved on from it, or the votes have changed. The renewal waits while a broken link may still heal.
     /// </summary>
     public bool NeedsViewRenewal =>
-        (HasLostMessages || IsViewOutdated || HasMemberAhead() || AreNewVotesReady)
-            && Contacts.MembersWithPendingBreaks.IsEmpty;
+        (HasLostMessages || IsViewOutdated || HasMemberWithNewerBeacon() || AreNewVotesReady)
+            && Contacts.MembersWithLinksInGracePeriod.IsEmpty;
 
     public RefusalTracker Refusals { get; } = new(configuration.AllNodes, configuration.Timing.Consensus);
 
@@ -135,7 +135,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     }
 
     /// <summary>The members that must not coordinate the next view, because they do not reach a remote node.</summary>
-    public NodeSet DemotedNodes { get; private set; }
+    public NodeSet NodesYieldingCoordination { get; private set; }
 
     public ContactGraph Contacts { get; } = new(self, configuration);
 
@@ -244,7 +244,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         // its role fills the list, so the list includes this node.
         Invariant.That(wanted.Yielding.IsEmpty || wanted.Yielding.Contains(self), wanted.Yielding, self);
         _requestedRemotes = wanted.Nodes;
-        DemotedNodes = wanted.Yielding;
+        NodesYieldingCoordination = wanted.Yielding;
         // Outdated is the id of a view that must be replaced because of its remote nodes.
         var requestsNewView = wanted.Outdated == View?.Id;
         HasLostMessages |= requestsNewView;
@@ -372,10 +372,10 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     public TimeSpan GetAgreementTimeout(NodeSet group)
     {
         var members = View?.Nodes ?? Contacts.QuorateMembers;
-        var onlyAdds = !members.IsEmpty && group != members && group.Contains(members) && !HasLostMessages;
+        var onlyAddsNodes = !members.IsEmpty && group != members && group.Contains(members) && !HasLostMessages;
         // A view is urgent only once some member is heard by no other member. A single broken link is not urgent: the
         // members notice it one after the other, and the node that must propose the view may be the last to notice.
-        var isUrgent = !onlyAdds && !Contacts.SlowDisks.Overlaps(group) && Contacts.HasSilentMember;
+        var isUrgent = !onlyAddsNodes && !Contacts.SlowDisks.Overlaps(group) && Contacts.HasSilentMember;
         return isUrgent ? Timing.Consensus : 10 * Timing.Consensus;
     }
 
@@ -383,10 +383,11 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// Whether a member reports a newer view, or reports that this one is spent. The spent flag is a bit of the beacon,
     /// so both cases give a larger number.
     /// </summary>
-    private bool HasMemberAhead() => AnyMemberBeacon(static (peerBeacon, ownBeacon) => peerBeacon > ownBeacon);
+    private bool HasMemberWithNewerBeacon() =>
+        AnyMemberBeacon(static (peerBeacon, ownBeacon) => peerBeacon > ownBeacon);
 
     /// <summary>Whether a member reports an older view.</summary>
-    public bool HasMemberBehind() => AnyMemberBeacon(static (peerBeacon, ownBeacon) => peerBeacon < ownBeacon);
+    public bool HasMemberWithOlderBeacon() => AnyMemberBeacon(static (peerBeacon, ownBeacon) => peerBeacon < ownBeacon);
 
     /// <summary>The peers in contact that say that they have installed this view.</summary>
     public NodeSet FindPeersInView(ViewId view)
@@ -449,7 +450,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         // Lost messages are not reported while a link is broken. Otherwise a proposer that has not learned of the break
         // would form a new view at every round trip, and each would be spent at once (scenarios
         // a-member-that-loses-packets-is-excluded-alone and a-view-is-not-renewed-again-while-a-link-stays-broken).
-        var hasBrokenLink = !(Contacts.MembersWithPendingBreaks | _unreachedMembers).IsEmpty;
+        var hasBrokenLink = !(Contacts.MembersWithLinksInGracePeriod | _unreachedMembers).IsEmpty;
         var asksForView = (HasLostMessages && !hasBrokenLink) || IsViewOutdated;
         var isMajority = View is not null && Contacts.HasOutrightQuorum(View.Nodes);
         var beacon = Beacon | (asksForView ? ViewId.Spent : 0);

@@ -32,7 +32,7 @@ namespace Ocf.Nodes;
 /// </remarks>
 internal sealed class PairTransition
 {
-    private PairRecord _stored = new(NodeSet.Empty, NodeSet.Empty);
+    private PairRecord _storedRecord = new(NodeSet.Empty, NodeSet.Empty);
 
     // The two nodes, if the votes promised last are those of a pair (see GetPairNodes); otherwise empty.
     private NodeSet _promisedPair;
@@ -72,7 +72,7 @@ internal sealed class PairTransition
     /// </summary>
     public void Restore(Started started, ClusterConfiguration configuration)
     {
-        _stored = started.Records.OfType<PairRecord>().SingleOrDefault() ?? _stored;
+        _storedRecord = started.Records.OfType<PairRecord>().SingleOrDefault() ?? _storedRecord;
         _promisedHasTwoNode = PairRules.HalfHasQuorum(configuration);
         _latestHasTwoNode = _promisedHasTwoNode;
 
@@ -84,9 +84,9 @@ internal sealed class PairTransition
         }
         else
         {
-            _promisedPair = _stored.Pair;
-            RequiredNodes = _stored.Required;
-            LastPairView = _stored.LastPairView;
+            _promisedPair = _storedRecord.Pair;
+            RequiredNodes = _storedRecord.Required;
+            LastPairView = _storedRecord.LastPairView;
         }
 
         // A recovery or a restore from a backup begins a new generation. All of its founders are required nodes,
@@ -155,13 +155,13 @@ internal sealed class PairTransition
             _promisedPair.IsEmpty && !view.Required.IsEmpty && view.Nodes.Contains(view.Required);
         if (hasBothUnderNewVotes && followsDirectly) PairEndedAfterView = previousView;
 
-        var mayUseShortcut = LastPairView != 0;
+        var wasInSyncBeforeTransition = LastPairView != 0;
         var isProvedHere = LastPairView == PairEndedAfterView;
 
         // If another member has the proof, the node that proposes the view leaves its required nodes empty. In a view
         // with electorates they may be empty for another reason, so there the empty set proves nothing.
         var isProvedByPeer = view is { Required.IsEmpty: true, Electorates: null };
-        if (mayUseShortcut && (isProvedHere || isProvedByPeer)) CompleteTransition(effects);
+        if (wasInSyncBeforeTransition && (isProvedHere || isProvedByPeer)) CompleteTransition(effects);
     }
 
     /// <summary>Ends the transition, because the log has caught up in the view that this node promised last.</summary>
@@ -193,10 +193,11 @@ internal sealed class PairTransition
 
     private void PersistIfChanged(Effects effects)
     {
-        if ((_promisedPair, RequiredNodes, LastPairView) == (_stored.Pair, _stored.Required, _stored.LastPairView))
+        if ((_promisedPair, RequiredNodes, LastPairView) == (_storedRecord.Pair, _storedRecord.Required,
+            _storedRecord.LastPairView))
             return;
-        _stored = new(_promisedPair, RequiredNodes, LastPairView);
-        effects.Write(_stored);
+        _storedRecord = new(_promisedPair, RequiredNodes, LastPairView);
+        effects.Write(_storedRecord);
     }
 }
 

@@ -71,7 +71,7 @@ public sealed partial record PromiseMemory(
     /// <summary>
     /// Records this node's promise. It replaces the mark of the same incarnation, or the oldest if the list is full.
     /// </summary>
-    internal PromiseMemory With(PromiseMark promised) => this with
+    internal PromiseMemory WithPromise(PromiseMark promised) => this with
     {
         Own = [.. Own.Where(mark => mark.Incarnation != promised.Incarnation).TakeLast(MaxOwnMarks - 1), promised],
     };
@@ -85,7 +85,7 @@ public sealed partial record PromiseMemory(
     /// Records the promises of an installed view's members. A rolled-back member (<c>WentBack</c>) keeps its old mark,
     /// because it may never install this view, and its rollback must then be detected again.
     /// </summary>
-    internal PromiseMemory With(View installed)
+    internal PromiseMemory WithPromise(View installed)
     {
         PromiseMark[] peers = [.. Peers];
         // Grow the array so that it has an element for each member.

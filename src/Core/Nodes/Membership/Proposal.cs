@@ -55,14 +55,14 @@ internal sealed class Proposal(Propose propose)
         var followsDirectly = true;
 
         // While the option 'two-node' is being turned on or off: the nodes without which the view has no quorum.
-        var required = NodeSet.Empty;
+        var requiredNodes = NodeSet.Empty;
         var rolledBack = FindRolledBackNodes();
 
         // By node index: the newest incarnation with which any member has agreed to be in a view. Every member needs an
         // entry, or a confirmation that an older incarnation of the node is off would count again.
         var lastSeen = new ulong[_accepts[founder.Index]?.LastSeen.Count ?? 0];
         Invariant.That(lastSeen.Length >= propose.Members.IndexLimit, lastSeen.Length, propose.Members.IndexLimit);
-        var ordered = new List<Member>(propose.Members.Count);
+        var membersByAge = new List<Member>(propose.Members.Count);
         foreach (var node in propose.Members)
         {
             var accept = _accepts[node.Index];
@@ -70,21 +70,21 @@ internal sealed class Proposal(Propose propose)
             IncarnationList.Merge(lastSeen, accept.LastSeen);
             var lastViewPromisedElsewhere = accept.Before;
             followsDirectly &= lastViewPromisedElsewhere <= continuedView;
-            if (!HasPairEnded(accept)) required |= accept.Required;
+            if (!IsTwoNodeChangeComplete(accept)) requiredNodes |= accept.Required;
 
             // Born is the epoch in which the node joined its current view, or zero if it has no view.
             var keepsAge = accept.View == continuedView && accept.Born > 0 && !demoted.Contains(node);
             var isNew = accept.IsNew || rolledBack.Contains(node);
-            ordered.Add(new Member(node, accept.Incarnation, keepsAge ? accept.Born : Epoch, isNew));
+            membersByAge.Add(new Member(node, accept.Incarnation, keepsAge ? accept.Born : Epoch, isNew));
         }
 
-        ordered.Sort(static (a, b) => a.Born != b.Born ? a.Born.CompareTo(b.Born) : a.Node.CompareTo(b.Node));
+        membersByAge.Sort(static (a, b) => a.Born != b.Born ? a.Born.CompareTo(b.Born) : a.Node.CompareTo(b.Node));
         var id = new ViewId(Epoch, founder);
-        var areAllNew = ordered.TrueForAll(member => member.IsNew);
+        var areAllNew = membersByAge.TrueForAll(member => member.IsNew);
         var electorates = BuildElectorates(configuration, quorateView, rolledBack);
 
         // A view that founds a cluster, or has required nodes, applies the zone rules at once if it wins under them.
-        if (propose.Level >= FeatureLevel.FoundingZones && (areAllNew || !required.IsEmpty))
+        if (propose.Level >= FeatureLevel.FoundingZones && (areAllNew || !requiredNodes.IsEmpty))
             electorates = electorates?.WithInitialZones(id.Packed, propose.Members, configuration);
 
         // If all members are new, they would normally found a cluster. They must not if there is evidence that the
@@ -94,10 +94,11 @@ internal sealed class Proposal(Propose propose)
 
         // 'two-node' applies only under an electorate that has no rule but the majority. If none is in force, no node
         // of a pair can be a quorum alone, and so no nodes need to be required.
-        if (electorates is { History.HasMajorityOnlyElectorate: false }) required = NodeSet.Empty;
+        if (electorates is { History.HasMajorityOnlyElectorate: false }) requiredNodes = NodeSet.Empty;
         var directPredecessor = followsDirectly ? continuedView : 0;
         return new View(
-            id, ordered, lastSeen, propose.Level, directPredecessor, FindRemoteNodes(lastSeen), propose.Votes, required,
+            id, membersByAge, lastSeen, propose.Level, directPredecessor, FindRemoteNodes(lastSeen), propose.Votes,
+            requiredNodes,
             electorates, rolledBack, mustNotFoundCluster);
     }
 
@@ -123,7 +124,7 @@ internal sealed class Proposal(Propose propose)
     /// longer apply. The member names the last view of the pair in which its log was complete. Some acceptance must
     /// confirm that the pair ended directly after that view. See <see cref="PairTransition"/>.
     /// </summary>
-    private bool HasPairEnded(Accept accept) =>
+    private bool IsTwoNodeChangeComplete(Accept accept) =>
         accept.LastPairView != 0 && _accepts.Any(other => other?.PairEndedAfter == accept.LastPairView);
 
     /// <summary>The nodes that have accepted, and have a vote.</summary>
@@ -184,14 +185,14 @@ internal sealed class Proposal(Propose propose)
     private NodeSet FindRemoteNodes(ulong[] lastSeen)
     {
         Invariant.That(lastSeen.Length >= propose.Lives.Count, lastSeen.Length, propose.Lives.Count);
-        var proposedNodes = NodeSet.Empty;
+        var currentNodes = NodeSet.Empty;
 
-        if (propose.Level < FeatureLevel.RemoteNodes) return proposedNodes;
+        if (propose.Level < FeatureLevel.RemoteNodes) return currentNodes;
 
         // Lives holds the proposed incarnation of each member and remote node by node index, and zero for other nodes.
         for (var i = 0; i < propose.Lives.Count; i++)
             if (propose.Lives[i] > 0 && propose.Lives[i] == lastSeen[i])
-                proposedNodes += new NodeId((byte)i);
-        return proposedNodes - propose.Members;
+                currentNodes += new NodeId((byte)i);
+        return currentNodes - propose.Members;
     }
 }

@@ -174,9 +174,9 @@ public sealed partial record View(
     /// </summary>
     public int PlaceOf(NodeId node)
     {
-        var place = 0;
-        while (place < _members.Length && _members[place].Node != node) place++;
-        return place;
+        var olderCount = 0;
+        while (olderCount < _members.Length && _members[olderCount].Node != node) olderCount++;
+        return olderCount;
     }
 
     /// <summary>The newest incarnation of a node with which any member ever agreed to be in a view, or zero.</summary>

@@ -34,7 +34,7 @@ internal sealed class ViewChangeGracePeriod(MembershipState state)
     /// Called when this node has accepted another node's proposal of a view. If the next check finds this node outside
     /// the best group, the period restarts, which gives the proposer time for another attempt.
     /// </summary>
-    public void OnPromised() => _wasOutsideBestGroup = false;
+    public void OnProposalAccepted() => _wasOutsideBestGroup = false;
 
     /// <summary>
     /// Returns whether the grace period for a view of this group has expired. If it has not, sets a timer for its end.
@@ -101,5 +101,5 @@ internal sealed class ViewChangeGracePeriod(MembershipState state)
 
     /// <summary>Whether the coordinator is at one end of a link that has just broken, and may still heal.</summary>
     private bool IsCoordinatorAtBrokenLink() =>
-        state.View is { } view && state.Contacts.MembersWithPendingBreaks.Contains(view.Coordinator);
+        state.View is { } view && state.Contacts.MembersWithLinksInGracePeriod.Contains(view.Coordinator);
 }

@@ -42,7 +42,7 @@ internal readonly record struct HistoryFindings(
         "node-yielded", "has stood down, because {peers} ran the cluster with an unrelated history: {remedy}",
         $"{BackUpAndWipeRemedy}; or do that with the other side, if this node has the right data");
 
-    private static readonly FindingKind RivalServes = new(
+    private static readonly FindingKind RivalRunsCluster = new(
         "rival-serves", "starts nothing, because {peers} also run the cluster, with an unrelated history: {remedy}",
         HistoryFilter.ChooseSideRemedy);
 
@@ -66,7 +66,7 @@ internal readonly record struct HistoryFindings(
         + "{founding}",
         "start a node that has the data, or use 'ocf cluster restore'");
 
-    private static readonly FindingKind RolledBack = new(
+    private static readonly FindingKind DiskRolledBack = new(
         "disk-rolled-back",
         "has no quorum, because the data directory of {nodes} has gone back in time, as to a snapshot, and has no "
         + "vote until it has caught up; {remedy}",
@@ -97,7 +97,7 @@ internal readonly record struct HistoryFindings(
 
     private IEnumerable<Finding> CollectForQuorateView(View view)
     {
-        if (!RivalStatus.Serving.IsEmpty) yield return RivalServes.Of(FormatNames(RivalStatus.Serving));
+        if (!RivalStatus.Serving.IsEmpty) yield return RivalRunsCluster.Of(FormatNames(RivalStatus.Serving));
         // The newcomers are the members whose stores were empty or rolled back.
         if (MayHaveLostWrites) yield return ChangesLost.Of(FormatNames(view.Newcomers));
         if (Started.Generation is not { } generation) yield break;
@@ -118,7 +118,7 @@ internal readonly record struct HistoryFindings(
                 ? "remove 'initial-cluster-state' from the cluster file, and start all nodes"
                 : "start all nodes; or stop these, and delete their data directories and the file *.revision beside "
                     + "each cluster file");
-        if (!view.WentBack.IsEmpty) return RolledBack.Of(FormatNames(view.WentBack));
+        if (!view.WentBack.IsEmpty) return DiskRolledBack.Of(FormatNames(view.WentBack));
 
         // After a recovery or a restore, quorum needs the view's required nodes. If every member is a newcomer (its
         // store was empty or rolled back), quorum needs all nodes.

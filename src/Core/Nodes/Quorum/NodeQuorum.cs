@@ -76,7 +76,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
     private bool _waitForAll;
 
     // The newest view for which a member has announced that its wait-for-all has ended.
-    private ViewId _allSeenIn;
+    private ViewId _waitEndedInView;
     private QuorumDecided? _lastDecision;
     private Started? _started;
     private RivalsChanged _rivals = RivalsChanged.None;
@@ -112,7 +112,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
     internal ViewQuorum? QuorumRules { get; private set; }
 
     /// <summary>How the electorates judged the view when it was installed; null if it has none.</summary>
-    internal QuorumVerdict? Ruling { get; private set; }
+    internal QuorumVerdict? ElectorateVerdict { get; private set; }
 
     /// <summary>
     /// Whether a rival history, or the lack of any history, denies this node quorum. The warning about that gives the
@@ -176,7 +176,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
             var hasRequiredNodes = view.Nodes.Contains(view.Required);
             // A view has required nodes only while the option two-node is being changed.
             if (!hasRequiredNodes) return [PairHasNotMet.Of()];
-            if (IsQuorate || Ruling is { IsLost: false }) return [];
+            if (IsQuorate || ElectorateVerdict is { IsLost: false }) return [];
 
             // Blame the new disks only if the view would have quorum with their votes.
             var winsWithNewDisks =
@@ -272,7 +272,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
     private void OnAllSeen(AllSeen seen, Effects effects)
     {
         // AllSeen may arrive before the Install of the view that it refers to.
-        if (seen.View.CompareTo(_allSeenIn) > 0) _allSeenIn = seen.View;
+        if (seen.View.CompareTo(_waitEndedInView) > 0) _waitEndedInView = seen.View;
         DecideQuorum(effects);
     }
 
@@ -345,7 +345,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
     private void EvaluateElectorates(View view)
     {
         QuorumRules = _context is null ? null : ViewQuorum.ForView(view, _context.Configuration);
-        Ruling = QuorumRules?.Ruling;
+        ElectorateVerdict = QuorumRules?.Ruling;
         _unsentVoteRequest = QuorumRules?.VoteRequest;
         _awaitedWitnessStores.Clear();
         _awaitedWitnessStores.AddRange(_unsentVoteRequest?.Identities ?? []);
@@ -377,29 +377,29 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
         Invariant.That(_configuredNodes.Contains(View.Nodes), _configuredNodes, View.Nodes);
 
         // First find whether the view has quorum, provided that it gets the witness votes that it needs.
-        var hasEnoughVoters = Ruling is { } ruling
+        var hasEnoughVoters = ElectorateVerdict is { } ruling
             ? !ruling.IsLost && !GetVoters(View).IsEmpty
             : _rule.IsQuorate(GetVoters(View));
         var hasRequiredNodes = View.Nodes.Contains(View.Required);
-        var mayWin = hasEnoughVoters && hasRequiredNodes && !HasStoodDown && !MustNotFoundCluster;
+        var canHaveQuorum = hasEnoughVoters && hasRequiredNodes && !HasStoodDown && !MustNotFoundCluster;
 
         // Quorums of unrelated histories need not overlap, so no side gains quorum while it sees a rival. A side that
         // already has quorum keeps it, but starts nothing.
         var lackedQuorum = _lastDecision is null || _lastDecision.IsLost;
-        var isBlockedOnlyByRival = mayWin && _rivals.BarsQuorum && lackedQuorum;
-        mayWin &= !isBlockedOnlyByRival;
-        var hasAllVotes = mayWin && _awaitedWitnessStores.Count == 0;
+        var isBlockedOnlyByRival = canHaveQuorum && _rivals.BarsQuorum && lackedQuorum;
+        canHaveQuorum &= !isBlockedOnlyByRival;
+        var hasAllVotes = canHaveQuorum && _awaitedWitnessStores.Count == 0;
         if (CanEndWaitForAll(View, hasAllVotes)) IsWaiting = false;
 
         // The decision is pending while a node that has had quorum until now waits for the witness's vote.
-        var lacksOnlyWitnessVote = mayWin && !hasAllVotes;
+        var lacksOnlyWitnessVote = canHaveQuorum && !hasAllVotes;
         var witness = _context?.Configuration.Quorum.Witness;
         var isPending = _voteWait.Update(View.Id, IsQuorate, lacksOnlyWitnessVote, witness, effects);
         PublishDecision(new QuorumDecided(View, !IsWaiting && hasAllVotes) { IsPending = isPending }, effects);
         PublishServiceState(View, isPending, isBlockedOnlyByRival, effects);
 
         // Request the witness's vote only if this view can use it, because the grant bars the other side.
-        if (_unsentVoteRequest is null || !mayWin || MustWaitForAll(View)) return;
+        if (_unsentVoteRequest is null || !canHaveQuorum || MustWaitForAll(View)) return;
         effects.Raise(_unsentVoteRequest);
         _unsentVoteRequest = null;
     }
@@ -410,7 +410,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
     /// </summary>
     private bool CanEndWaitForAll(View view, bool hasAllVotes)
     {
-        if (view.Id == _allSeenIn) return true;
+        if (view.Id == _waitEndedInView) return true;
 
         // Known-off nodes end the wait only in a view with enough votes. A smaller view may have outdated knowledge,
         // and believe a node to be off although that node has restarted and worked since.

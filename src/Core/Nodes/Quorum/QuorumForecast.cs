@@ -23,16 +23,17 @@ internal readonly record struct QuorumForecast(ViewQuorum? Rules, NodeSet? Membe
         ClusterConfiguration current, ClusterConfiguration next, ViewQuorum? rules, NodeSet present)
     {
         var stayingNodes = current.MemberNodes & next.MemberNodes;
-        var members = stayingNodes & present;
+        var presentStayingNodes = stayingNodes & present;
         // InForce lists the view's electorates, oldest first.
         var newestElectorate = rules?.InForce[^1] ?? Electorate.CreateMajorityOnly(next);
-        var isNoNodeMissing = members == stayingNodes;
+        var isNoNodeMissing = presentStayingNodes == stayingNodes;
         if (isNoNodeMissing) return false;
 
         // The members must win both under the electorate that they have, and under the one that replaces it.
-        if (newestElectorate.Decide(members, current).IsLost) return true;
-        var successor = Electorate.FromConfiguration(next, members).AsSuccessorOf(newestElectorate, members);
-        return successor.Decide(members, next).IsLost;
+        if (newestElectorate.Decide(presentStayingNodes, current).IsLost) return true;
+        var successor = Electorate.FromConfiguration(next, presentStayingNodes)
+            .AsSuccessorOf(newestElectorate, presentStayingNodes);
+        return successor.Decide(presentStayingNodes, next).IsLost;
     }
 
     /// <summary>Whether a view of just these nodes would have quorum, if necessary with the witness's vote.</summary>

@@ -19,8 +19,8 @@ namespace Ocf.Nodes;
 /// <item>When a remote node appears, disappears or loses messages, the coordinator requests a new view.</item>
 /// </list>
 /// <para>
-/// Each new view costs a round of agreement. In return, every member has a remote node's incarnation on disk before that
-/// incarnation runs anything. So "known off" means the same for a remote node as for a member.
+/// Each new view costs a round of agreement. In return, every member has a remote node's incarnation on disk before
+/// that incarnation runs anything. So "known off" means the same for a remote node as for a member.
 /// </para>
 /// </remarks>
 internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configuration) : IComponent, IDescribed
@@ -30,13 +30,14 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
 
     // By node index: how many views in a row a remote node has not accepted in time.
     private readonly int[] _missedDeadlines = new int[NodeSet.Capacity];
-    private readonly RefusalTracker _refusals = new(configuration.AllNodes, configuration.Timing.Consensus);
+    private readonly RefusalTracker _temporaryRefusals = new(configuration.AllNodes, configuration.Timing.Consensus);
 
-    // Decides which members must not coordinate the next view ("demotes" them), because they cannot reach a remote node.
+    // Decides which members must not coordinate the next view ("demotes" them), because they cannot reach a remote
+    // node.
     private readonly RemoteHandoverPolicy _handoverPolicy = new(configuration);
 
     // Keeps the two halves of a split two-node cluster from attaching the same remote node alternately.
-    private readonly RivalAttachments _rivals = new(configuration);
+    private readonly RivalAttachments _otherHalfAttachments = new(configuration);
 
     // The last request to the membership component: the remote nodes to list (Nodes), the view to replace (Outdated),
     // and the members that should not coordinate the next view (Yielding).
@@ -49,7 +50,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     private QuorumDecided? _lastDecision;
 
     // The nodes that are about to be removed from the configuration.
-    private NodeSet _dismissed;
+    private NodeSet _nodesBeingRemoved;
 
     // Whether the view must be replaced, because contact with one of its remote nodes or messages to it were lost.
     private bool _hasLostRemoteContact;
@@ -62,7 +63,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
 
     public void Step(in Input input, Effects effects)
     {
-        _rivals.Handle(input.Event);
+        _otherHalfAttachments.Handle(input.Event);
         switch (input.Event)
         {
             case ConnectivityChanged changed:
@@ -72,7 +73,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
                 OnReconfigured(next);
                 break;
             case NodesDismissed dismissed:
-                _dismissed = dismissed.Nodes;
+                _nodesBeingRemoved = dismissed.Nodes;
                 break;
             case PeerStuck stuck:
                 _hasLostRemoteContact |= _lastDecision?.View.Remotes.Contains(stuck.Node) == true;
@@ -110,14 +111,14 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     {
         if (configuration.RemoteNodes.IsEmpty) return;
         state.Add("remote nodes in contact", _lastRequest.Nodes);
-        state.Add("refuses for a while", _refusals.RefusedNodes);
+        state.Add("refuses for a while", _temporaryRefusals.RefusedNodes);
     }
 
     private void OnReconfigured(ClusterConfiguration next)
     {
         configuration = next;
-        _refusals.InitialDuration = next.Timing.Consensus;
-        _refusals.MakeRoomFor(next.AllNodes);
+        _temporaryRefusals.InitialDuration = next.Timing.Consensus;
+        _temporaryRefusals.MakeRoomFor(next.AllNodes);
         _handoverPolicy.ApplyConfiguration(next);
     }
 
@@ -168,7 +169,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     private void UpdateRequest(Instant now, Connectivity connectivity, Effects effects)
     {
         Invariant.That(connectivity.Self == self && !configuration.RemoteNodes.Contains(self));
-        _refusals.RemoveExpired(now);
+        _temporaryRefusals.RemoveExpired(now);
         var coordinatedView =
             _lastDecision is { Quorate: true, View: var view } && view.Coordinator == self ? view : null;
         if (coordinatedView is not null) CheckAttachments(now, connectivity, coordinatedView, effects);
@@ -203,7 +204,8 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     /// </summary>
     private NodeSet FindAttachableNodes(Connectivity connectivity, View? coordinatedView)
     {
-        var nodes = (connectivity.Reachable & configuration.RemoteNodes) - _refusals.RefusedNodes - _dismissed;
+        var nodes =
+            (connectivity.Reachable & configuration.RemoteNodes) - _temporaryRefusals.RefusedNodes - _nodesBeingRemoved;
 
         // Add a new remote node only once every node of the view has it in its configuration.
         if (_lastDecision?.View is { } currentView)
@@ -212,7 +214,8 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
             nodes -= unknownNodes - currentView.Remotes;
         }
 
-        if (coordinatedView is not null) nodes -= _rivals.FindAttachedToRival(nodes, connectivity, coordinatedView);
+        if (coordinatedView is not null)
+            nodes -= _otherHalfAttachments.FindAttachedToRival(nodes, connectivity, coordinatedView);
         foreach (var node in nodes)
         {
             // Leave out a node whose heartbeat is from an older incarnation than the view records (LastLifeOf). Before
@@ -252,18 +255,18 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
             var asksForNewView = heartbeat.Beacon == (view.Id.Packed | ViewId.Spent);
             var hasConfirmed = heartbeat.Beacon == view.Id.Packed;
             var isOverdue = _attachDeadline is { } deadline && now >= deadline;
-            if (hasLostContact || asksForNewView || _rivals.HasNewerRivalView(heartbeat, view))
+            if (hasLostContact || asksForNewView || _otherHalfAttachments.HasNewerRivalView(heartbeat, view))
             {
                 _hasLostRemoteContact = true;
             }
             else if (hasConfirmed)
             {
-                _refusals.Reset(NodeSet.Of(node));
+                _temporaryRefusals.Reset(NodeSet.Of(node));
                 _missedDeadlines[node.Index] = 0;
             }
-            else if (isOverdue && !_refusals.RefusedNodes.Contains(node))
+            else if (isOverdue && !_temporaryRefusals.RefusedNodes.Contains(node))
             {
-                _refusals.Refuse(node, now, effects);
+                _temporaryRefusals.Refuse(node, now, effects);
                 _missedDeadlines[node.Index]++;
             }
         }

@@ -36,10 +36,10 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
     private Connectivity? _connectivity;
 
     // The highest protocol level of any view that this node has accepted. It is persisted.
-    private int _level;
+    private int _highestProtocolLevel;
 
     // The nodes that are about to be removed from the configuration.
-    private NodeSet _dismissed;
+    private NodeSet _nodesBeingRemoved;
 
     // Whether this node needs a new view, which its heartbeats then report.
     private bool _needsNewView;
@@ -109,7 +109,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
                 OnConnectivityChanged(changed, effects);
                 break;
             case NodesDismissed dismissed:
-                _dismissed = dismissed.Nodes;
+                _nodesBeingRemoved = dismissed.Nodes;
                 break;
             case PeerStuck stuck when stuck.Node == View?.Coordinator:
                 CheckCoordinator(forcesNewView: true, effects);
@@ -157,7 +157,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
     /// </summary>
     private void OnDiskAsked(Effects effects)
     {
-        if (_level >= FeatureLevel.RemoteNodes) effects.Write(new AttachedRecord(_level));
+        if (_highestProtocolLevel >= FeatureLevel.RemoteNodes) effects.Write(new AttachedRecord(_highestProtocolLevel));
         effects.Raise(DiskAnswered.Instance);
     }
 
@@ -178,9 +178,10 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
     {
         Invariant.That(configuration.RemoteNodes.Contains(self) && _started is null);
         _started = started;
-        _level = started.Level;
+        _highestProtocolLevel = started.Level;
         var singleNodeView = new View(
-            new ViewId(Epoch: 0, self), [new Member(self, started.Incarnation, Born: 0)], LastSeen: [], _level);
+            new ViewId(Epoch: 0, self), [new Member(self, started.Incarnation, Born: 0)], LastSeen: [],
+            _highestProtocolLevel);
         effects.Raise(new QuorumDecided(singleNodeView, Quorate: false));
     }
 
@@ -189,7 +190,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
     {
         if (from != view.Coordinator) return false;
         var hasOnlyKnownNodes = configuration.MemberNodes.Contains(view.Nodes)
-            && !_dismissed.Overlaps(view.Nodes | view.Remotes)
+            && !_nodesBeingRemoved.Overlaps(view.Nodes | view.Remotes)
             && configuration.RemoteNodes.Contains(view.Remotes);
         if (!hasOnlyKnownNodes || !view.Remotes.Contains(self)) return false;
 
@@ -207,11 +208,11 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
         View = view;
         LastViewId = view.Id;
         _isDetachTimerRunning = false;
-        _level = Math.Max(_level, view.Level);
+        _highestProtocolLevel = Math.Max(_highestProtocolLevel, view.Level);
 
         // Write the record even if it is unchanged, because the confirmation below waits for the write. A node with a
         // stalled disk then never confirms the view, and the coordinator drops it instead of waiting for it.
-        effects.Write(new AttachedRecord(_level));
+        effects.Write(new AttachedRecord(_highestProtocolLevel));
         PublishBeacon(needsNewView: false, effects);
         effects.Raise(new ViewInstalled(view.WithRemotes()));
         effects.Raise(new QuorumDecided(view, Quorate: true));
@@ -247,6 +248,6 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
 
         // Spent is the flag in a beacon that asks for a new view.
         var beacon = LastViewId.Packed | (needsNewView ? ViewId.Spent : 0);
-        effects.Raise(new BeaconSet(beacon, _level, Refuses: NodeSet.Empty, IsMajority: false));
+        effects.Raise(new BeaconSet(beacon, _highestProtocolLevel, Refuses: NodeSet.Empty, IsMajority: false));
     }
 }

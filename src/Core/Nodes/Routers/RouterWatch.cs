@@ -83,7 +83,7 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
     private void OnWatchRouters(Instant now, WatchRouters watch, Effects effects)
     {
         _watchers.Add(watch.Call);
-        effects.Answer(watch.Call, AssessAllRouters(now), isLast: false);
+        effects.Answer(watch.Call, CreateReportOfAllRouters(now), isLast: false);
     }
 
     public void Describe(StateText state)
@@ -91,7 +91,8 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
         foreach (var router in _routers) state.Add(router.Address, router.Condition.ToString());
     }
 
-    private RoutersTold AssessAllRouters(Instant now) => new([.. _routers.Select(router => router.GetEvidence(now))]);
+    private RoutersTold CreateReportOfAllRouters(Instant now) =>
+        new([.. _routers.Select(router => router.GetEvidence(now))]);
 
     private void OnPingReply(Instant now, PingReply reply, Effects effects)
     {

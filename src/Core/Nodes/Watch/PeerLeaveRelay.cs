@@ -15,7 +15,7 @@ namespace Ocf.Nodes;
 internal sealed class PeerLeaveRelay(ComponentContext node, View? view)
 {
     // While at least this many clients have yet to reply, replies are not reported to the peer; see MarkFinished.
-    private const int ReportThreshold = 10;
+    private const int PendingClientsReportThreshold = 10;
 
     // The name of each client, by the call with which it watches.
     private readonly SortedDictionary<ClientCall, string> _clients = [];
@@ -122,7 +122,7 @@ internal sealed class PeerLeaveRelay(ComponentContext node, View? view)
     private void MarkFinished(NodeId peer, OpenStep step, ClientCall watchCall, Effects effects)
     {
         Invariant.That(_clients.Count > 0);
-        if (step.PendingClients.Remove(watchCall) && step.PendingClients.Count < ReportThreshold)
+        if (step.PendingClients.Remove(watchCall) && step.PendingClients.Count < PendingClientsReportThreshold)
             ReportToPeers(NodeSet.Of(peer), effects);
     }
 

@@ -11,16 +11,16 @@ namespace Ocf.Nodes;
 /// electorates. Normally one electorate is in force, but several are while the voters or rules change.
 /// </remarks>
 /// <param name="stack">The components of this node.</param>
-/// <param name="decided">The last decision on quorum; null before the first view.</param>
-internal sealed class QuorumReportBuilder(Stack stack, QuorumDecided? decided)
+/// <param name="lastDecision">The last decision on quorum; null before the first view.</param>
+internal sealed class QuorumReportBuilder(Stack stack, QuorumDecided? lastDecision)
 {
     private readonly ClusterConfiguration _cluster = stack.Context.Configuration;
 
     // Null if a plug-in replaces the quorum component.
     private readonly NodeQuorum? _builtInQuorum = stack.Components.OfType<NodeQuorum>().FirstOrDefault();
-    private readonly NodeSet _members = decided?.View.Nodes ?? NodeSet.Empty;
+    private readonly NodeSet _members = lastDecision?.View.Nodes ?? NodeSet.Empty;
 
-    private bool IsQuorate => decided?.Quorate == true;
+    private bool IsQuorate => lastDecision?.Quorate == true;
 
     /// <summary>
     /// Whether the quorum rules are still changing. The target is the electorate that the members' configurations ask
@@ -148,9 +148,9 @@ internal sealed class QuorumReportBuilder(Stack stack, QuorumDecided? decided)
 
     private string ExplainMissingQuorum()
     {
-        if (decided is null) return "has just started, and is in no view yet";
+        if (lastDecision is null) return "has just started, and is in no view yet";
         if (_builtInQuorum is null) return $"gets no quorum from the plug-in '{DecidingRuleName}'";
-        if (_builtInQuorum.Ruling?.Rule == DecidingRule.Witness)
+        if (_builtInQuorum.ElectorateVerdict?.Rule == DecidingRule.Witness)
             return $"lacks the vote of the {(_cluster.Quorum.Disk is null ? "arbiter" : "quorum disk")}";
         var unit = DecidingElectorate.Zones.Count > 0 ? "zones" : "votes";
         var isTie = DecidingElectorate.CompareToHalf(_members) == 0;

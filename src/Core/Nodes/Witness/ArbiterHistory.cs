@@ -52,7 +52,7 @@ internal sealed class ArbiterHistory(Instant createdAt, ArbiterVotesRecord store
 
         // A clone is a second process that polls as the same node. The detector returns the id of a younger process
         // that may be one, or zero.
-        var (refusal, rival) = _cloneDetector.OnPoll(now, node, poll);
+        var (refusal, suspectedCloneId) = _cloneDetector.OnPoll(now, node, poll);
         if (refusal is { } outcome) return new VoteVerdict(report.View, updatedRecord.Identity, outcome);
 
         // A history that does not know the cluster's id yet adopts the id in the report.
@@ -74,7 +74,7 @@ internal sealed class ArbiterHistory(Instant createdAt, ArbiterVotesRecord store
             Record = updatedRecord;
             effects.Write(updatedRecord);
         }
-        return verdict with { Rival = rival };
+        return verdict with { Rival = suspectedCloneId };
     }
 
     /// <summary>
@@ -101,13 +101,13 @@ internal sealed class ArbiterHistory(Instant createdAt, ArbiterVotesRecord store
 
         // The provenance says whether a history comes from a recovery, and from which generation. Release 0.2.0 sends
         // none. Any later generation then counts as a recovery, but only if this history has no cluster id.
-        var hasClusterIdentity = Record.Owner != 0;
+        var hasClusterId = Record.Owner != 0;
         if (otherReport.Provenance is not { } provenance)
-            return !hasClusterIdentity && generation < otherReport.Generation;
+            return !hasClusterId && generation < otherReport.Generation;
 
         // Without a cluster id to compare, the other history must name this very generation as its parent. It must not
         // be original, because an original cluster has always had an id, and so cannot descend from this history.
-        if (!hasClusterIdentity) return generation == provenance.Parent && !provenance.IsOriginal;
+        if (!hasClusterId) return generation == provenance.Parent && !provenance.IsOriginal;
         var isRecovered = provenance.Parent is not null;
         return Record.Owner == otherReport.Cluster && isRecovered;
     }

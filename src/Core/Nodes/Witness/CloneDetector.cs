@@ -56,19 +56,20 @@ internal sealed class CloneDetector
         if (sender.IsClone && IsStillClone(now, sender, poll.Terms)) return (VoteOutcome.Copy, 0);
         sender.IsClone = false;
 
-        var others = _processes.FindAll(process => process.Node == node && process != sender && !process.IsClone);
+        var otherProcesses =
+            _processes.FindAll(process => process.Node == node && process != sender && !process.IsClone);
 
         // An older process of this node is still polling, so it is not yet known whether the sender is a clone. A poll
         // without a claim is merely acknowledged (Noted).
-        if (others.Exists(process => process.StartedAt < sender.StartedAt && now < process.ExpiresAt))
+        if (otherProcesses.Exists(process => process.StartedAt < sender.StartedAt && now < process.ExpiresAt))
             return (poll.Report.Claim is null ? VoteOutcome.Noted : VoteOutcome.Deferred, 0);
 
         // From here on, keep only the younger processes, because only they can be clones of the sender. poll.Rival
         // repeats the id that an earlier answer gave the sender. If that id belongs to a younger process, the two have
         // run at the same time, so the younger process is a clone.
-        others.RemoveAll(process => process.StartedAt < sender.StartedAt);
-        if (others.Find(process => process.Id == poll.Rival) is { } provenClone) provenClone.IsClone = true;
-        var latestRival = others.Where(process => !process.IsClone).MaxBy(process => process.LastPollAt);
+        otherProcesses.RemoveAll(process => process.StartedAt < sender.StartedAt);
+        if (otherProcesses.Find(process => process.Id == poll.Rival) is { } provenClone) provenClone.IsClone = true;
+        var latestRival = otherProcesses.Where(process => !process.IsClone).MaxBy(process => process.LastPollAt);
         return (null, latestRival?.Id ?? 0);
     }
 

@@ -58,19 +58,19 @@ internal sealed partial record GrantLedger(
         if (HasGranted(report)) return verdict;
 
         // claim.Keepers are the nodes that still have their logs: they have caught up since they got their disks.
-        var keepers = claim.Keepers & report.Members;
+        var membersWithLog = claim.Keepers & report.Members;
         var newestCaughtUpView = claim.Known;
         foreach (var grant in ledger.Grants.Reverse())
         {
             // Packed is a view's id as one number, which is larger for a later view.
-            var isCovered = grant.View.Packed <= newestCaughtUpView.Packed || grant.Members.Overlaps(keepers);
+            var isCovered = grant.View.Packed <= newestCaughtUpView.Packed || grant.Members.Overlaps(membersWithLog);
             var isClaimOutdated = grant.View.Packed >= report.View.Packed;
             if (!isCovered || isClaimOutdated)
                 return verdict with { Outcome = VoteOutcome.Behind, Needed = grant.Members - report.Members };
         }
 
         // Even if all grants are covered, at least one member must still have its log.
-        return keepers.IsEmpty ? verdict with { Outcome = VoteOutcome.Behind } : verdict;
+        return membersWithLog.IsEmpty ? verdict with { Outcome = VoteOutcome.Behind } : verdict;
     }
 
     /// <summary>

@@ -61,11 +61,11 @@ internal sealed class VoteContest
     /// Decides on the claim in the given node's last report. An eligible claim is granted if it beats every rival or
     /// has waited for the timeout, unless one of its members is already in a later view.
     /// </summary>
-    public VoteVerdict JudgeClaim(Instant now, NodeId node, GrantLedger ledger, ulong identity, VoteTerms terms)
+    public VoteVerdict JudgeClaim(Instant now, NodeId node, GrantLedger ledger, ulong witnessIdentity, VoteTerms terms)
     {
         Invariant.That(_connected.Contains(node), _connected, node);
         var (report, _, trustedAt, claimedAt) = _reporters[node.Index];
-        var verdict = ledger.CheckClaim(report, identity);
+        var verdict = ledger.CheckClaim(report, witnessIdentity);
         var isEligible = verdict.Outcome == VoteOutcome.Granted;
         if (!isEligible || ledger.HasGranted(report)) return verdict;
 
@@ -81,13 +81,13 @@ internal sealed class VoteContest
         var liveInSameView = FilterNodes(live, reporter => reporter.Report.View == report.View);
         var ownSide = BuildSide(report.Members, liveInSameView, pendingScore: FailedScore);
         var beatsAllRivals = now >= trustedAt
-            && EnumerateRivals(report, live, ledger, identity).All(rival => ownSide.Beats(rival, terms));
+            && EnumerateRivals(report, live, ledger, witnessIdentity).All(rival => ownSide.Beats(rival, terms));
         return !isObsolete && (beatsAllRivals || isOverdue) ? verdict : verdict with { Outcome = VoteOutcome.Deferred };
     }
 
     /// <summary>Returns the best case for each rival side.</summary>
     private IEnumerable<Side> EnumerateRivals(
-        PartitionReport claimant, NodeSet live, GrantLedger ledger, ulong identity)
+        PartitionReport claimant, NodeSet live, GrantLedger ledger, ulong witnessIdentity)
     {
         // The live nodes outside the claimant's view. A node that reports no members has no view yet, and is no rival.
         var liveOutsiders = FilterNodes(live - claimant.Members, reporter => !reporter.Report.Members.IsEmpty);
@@ -104,7 +104,7 @@ internal sealed class VoteContest
                     possibleMembers, Connected: liveOutsiders.Count, Score: bestScore * liveOutsiders.Count,
                     SumWeights(liveOutsiders));
             }
-            else if (ledger.CheckClaim(report, identity).Outcome == VoteOutcome.Granted)
+            else if (ledger.CheckClaim(report, witnessIdentity).Outcome == VoteOutcome.Granted)
             {
                 yield return BuildSide(report.Members, liveOutsiders, pendingScore: PassedScore);
             }

@@ -113,7 +113,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
 
     // The values last raised with WitnessSeen, WitnessWarningChanged and VoteOutlookChanged.
     private WitnessSeen _lastWitnessSeen = new(0);
-    private string _warning = "";
+    private string _lastWarning = "";
     private bool _expectsRefusal;
 
     private long _lastCallId;
@@ -180,10 +180,10 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
 
     private ViewId CurrentViewId => _view?.Id ?? ViewId.None;
 
-    private NodeSet Members => _view?.Nodes ?? NodeSet.Empty;
+    private NodeSet ViewMembers => _view?.Nodes ?? NodeSet.Empty;
 
     /// <summary>Whether a member has become unreachable, so that another view will follow.</summary>
-    private bool IsViewChanging => !(_reachable + node.Self).Contains(Members);
+    private bool IsViewChanging => !(_reachable + node.Self).Contains(ViewMembers);
 
     /// <summary>Whether no vote can be expected: there is no witness, or its last verdict was a refusal.</summary>
     private bool IsRefused => Links.VotingLink is null
@@ -227,10 +227,10 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
                 OnPortClosed(input.Now, closed);
                 break;
             case WitnessPollDue:
-                OnPollDue(input.Now, effects);
+                OnPeriodicPollDue(input.Now, effects);
                 break;
             case ClaimRetryDue:
-                OnClaimRetryDue(input.Now, effects);
+                OnExtraPollDue(input.Now, effects);
                 break;
             case HeuristicsDue due:
                 Heuristics.OnTimer(due, effects);
@@ -267,7 +267,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         ScheduleExtraPoll(TimeSpan.Zero, effects);
     }
 
-    private void OnClaimRetryDue(Instant now, Effects effects)
+    private void OnExtraPollDue(Instant now, Effects effects)
     {
         _isExtraPollScheduled = false;
         Poll(now, effects);
@@ -342,8 +342,8 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     {
         var next = node.Configuration.Quorum.Witness;
         if (next == _options) return;
-        var isOtherWitness = Links.Configure(next);
-        if (isOtherWitness) RaiseIfChanged(new WitnessSeen(0), effects);
+        var hasWitnessChanged = Links.Configure(next);
+        if (hasWitnessChanged) RaiseIfChanged(new WitnessSeen(0), effects);
         _options = next;
         _lastVerdict = null;
         PrepareNextClaim();
@@ -368,7 +368,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         ScheduleExtraPoll(TimeSpan.Zero, effects);
     }
 
-    private void OnPollDue(Instant now, Effects effects)
+    private void OnPeriodicPollDue(Instant now, Effects effects)
     {
         _isPeriodicPollScheduled = false;
         Poll(now, effects);
@@ -394,7 +394,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
 
         // Relay the new vote to the other members, which may not reach the witness themselves.
         var vote = new VoteRelayed(CurrentViewId, verdict.Identity);
-        effects.Send(Members - node.Self, vote);
+        effects.Send(ViewMembers - node.Self, vote);
         OnVote(vote, effects);
     }
 
@@ -412,9 +412,9 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     private void RaiseWarningChanges(Effects effects)
     {
         var warning = string.Join("; ", this.GetFindingTexts());
-        if (warning != _warning)
+        if (warning != _lastWarning)
         {
-            _warning = warning;
+            _lastWarning = warning;
             effects.Raise(new WitnessWarningChanged(warning));
         }
 
@@ -496,7 +496,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         // earlier release, which knows no weights, would arrive at a different order.
         var weight = _view is { Level: >= FeatureLevel.ServiceWeights } ? _serviceWeight : 0;
         var report =
-            new PartitionReport(generation, CurrentViewId, Members, state, health, Claim: null, Provenance, weight);
+            new PartitionReport(generation, CurrentViewId, ViewMembers, state, health, Claim: null, Provenance, weight);
         var poll = new VotePoll(report, terms, AgeMs: (now - _startedAt).Ticks / TimeSpan.TicksPerMillisecond);
 
         // During a change of witness the configured one is polled too, but only the voting one gets the claim.

@@ -127,7 +127,9 @@ internal enum VoteOutcome
     /// <summary>Nothing was claimed.</summary>
     Noted,
 
-    /// <summary>The vote is withheld for now, because a live node of another partition is or may be preferred.</summary>
+    /// <summary>
+    /// The vote is withheld for now, because a live node of another partition is or may be preferred.
+    /// </summary>
     Deferred,
     Granted,
 

@@ -29,7 +29,7 @@ internal sealed class CleanupPlanner(ClusterState state, ActionGraph graph, Step
 
             // Delete the records of an orphan, which is a resource that is no longer configured. The instances of an
             // anonymous clone are interchangeable, so the records of a surplus one are left alone.
-            var isInAnonymousClone = instance.EnclosingClone is { Clone.IsUnique: false };
+            var isInAnonymousClone = instance.EnclosingClone is { CloneSettings.IsUnique: false };
             if (!instance.IsOrphan || isInAnonymousClone || !instance.IsManaged) continue;
             foreach (var node in state.Nodes)
                 if (instance.Records[node.Index] is { } record)
@@ -105,7 +105,8 @@ internal sealed class CleanupPlanner(ClusterState state, ActionGraph graph, Step
         if (!mustClear) return;
         var clear = graph.Add("clear_failcount", instance, node, isRequired: true, "the failure has expired");
         // The instances of an anonymous clone share one fail count, which is named without an instance number.
-        clear.RecordId = instance.EnclosingClone is { Clone.IsUnique: false } ? instance.Definition.Id : instance.Id;
+        clear.RecordId =
+            instance.EnclosingClone is { CloneSettings.IsUnique: false } ? instance.Definition.Id : instance.Id;
     }
 
     /// <summary>Whether a top-level resource is no longer configured, and a reachable node has its record.</summary>

@@ -33,7 +33,7 @@ internal sealed class FailureLimits(ClusterState state)
         if (instance.BundleNode == node) instance.NextRole = Role.Stopped;
 
         // The instances of an anonymous (not unique) clone are interchangeable, so the whole clone is banned.
-        BanWithChildren(instance.EnclosingClone is { Clone.IsUnique: false } clone ? clone : instance, node);
+        BanWithChildren(instance.EnclosingClone is { CloneSettings.IsUnique: false } clone ? clone : instance, node);
     }
 
     private static void BanWithChildren(Instance instance, Node node)

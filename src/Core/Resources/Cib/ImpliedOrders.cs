@@ -33,7 +33,7 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
             if (firstTask == "stop") AddOrderEdges(FindActions(first, "probe"), FindActions(then, thenTask));
 
             // Apply the constraint to all instances of "first". For a clone, only Pacemaker does that.
-            if (first.Clone is null || state.HasQuirk(Quirk.OrdersSpanClones))
+            if (first.CloneSettings is null || state.HasQuirk(Quirk.OrdersSpanClones))
                 AddOrderEdges(FindActions(first, firstTask), FindActions(then, thenTask));
         }
 
@@ -53,7 +53,7 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
         {
             AddPrimitiveEdges(resource);
         }
-        else if (resource is { Clone: not null, Definition.IsImplied: true })
+        else if (resource is { CloneSettings: not null, Definition.IsImplied: true })
         {
             // An implied clone is part of a bundle. On each node, its instances are probed before any of them starts.
             AddOrderEdgesPerNode([.. resource.Children.SelectMany(each => FindActions(each.LeadPrimitive, "probe"))],
@@ -65,7 +65,7 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
         }
 
         // A clone's instances are ordered if its settings say so, and by default if it is inside another resource.
-        var isConfiguredClone = resource is { Clone: not null, Definition.IsImplied: false };
+        var isConfiguredClone = resource is { CloneSettings: not null, Definition.IsImplied: false };
         var isOrdered = resource.Settings.IsOrdered ?? (resource.Parent is not null);
         if (isConfiguredClone && state.HasQuirk(Quirk.InstancesTakeTurns) && isOrdered)
             OrderInstancesInSequence(resource);
@@ -87,8 +87,9 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
         AddOrderEdges(FindActions(resource, "demote").Concat(fencings), stops);
         AddOrderEdges(FindActions(resource, "demote", "stop"), FindActions(resource, "start"));
         AddOrderEdges(FindActions(resource, "start"), FindActions(resource, "promote"));
-        if (resource.Clone is not null) AddOrderEdges(FindActions(resource, "probe"), FindActions(resource, "start"));
-        if (resource.Clone is { Notifies: true })
+        if (resource.CloneSettings is not null)
+            AddOrderEdges(FindActions(resource, "probe"), FindActions(resource, "start"));
+        if (resource.CloneSettings is { Notifies: true })
             AddOrderEdges(FindActions(resource, "start", "promote"), FindActions(resource, "monitor"));
     }
 

@@ -73,7 +73,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
 
             if (node is null || !AppliesToRole(operation.Role, role)) continue;
             var mustStart = isStarting
-                || LosesMonitorsWithConnection(node)
+                || MustRestartMonitorsOn(node)
                 || !HasUpToDateMonitor(instance, node, operation.IntervalMs);
             if (!mustStart) continue;
             var monitor = graph.Add("monitor", instance, node, isRequired: true, "recurring", operation.IntervalMs);
@@ -87,7 +87,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
     /// The cluster reaches a remote node through a connection resource. A restart of that resource ends the node's
     /// monitors, but a migration does not.
     /// </summary>
-    private bool LosesMonitorsWithConnection(Node node) => !node.IsOnline
+    private bool MustRestartMonitorsOn(Node node) => !node.IsOnline
         || (node.Connection is { } connection
             && table.GetSteps(connection) is { Start.IsPlanned: true, IsMigrating: false });
 
@@ -228,7 +228,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
         Invariant.That(operation.Role == Role.Stopped);
         // Skip a clone whose instances are interchangeable: the monitor could not tell this stopped instance from
         // another one that rightly runs on the node.
-        if (instance.EnclosingClone is { Clone.IsUnique: false }) return;
+        if (instance.EnclosingClone is { CloneSettings.IsUnique: false }) return;
         foreach (var node in state.Nodes)
         {
             var isReachable = node is { IsOnline: true, IsUnclean: false, IsPending: false };

@@ -8,7 +8,7 @@ internal sealed class NotificationSteps(ActionGraph graph, FencingSteps fencing,
 {
     public void AddNotifications(Instance clone)
     {
-        if (clone.Clone is not { Notifies: true }) return;
+        if (clone.CloneSettings is not { Notifies: true }) return;
         var instanceSteps = clone.Primitives.Select(table.GetSteps).ToList();
         if (!instanceSteps.Exists(HasPlannedChange)) return;
         foreach (var steps in instanceSteps)

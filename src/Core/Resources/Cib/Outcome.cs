@@ -7,7 +7,7 @@ internal sealed class Outcome(ClusterState state, Transition transition)
 {
     /// <summary>
     /// Returns the final placement of each configured primitive and of each replica of a bundle, except for the groups
-    /// and clones that <see cref="IsUnlisted"/> excludes.
+    /// and clones that <see cref="IsOmittedFromList"/> excludes.
     /// </summary>
     public IReadOnlyList<PlacedResource> ListPlacedResources()
     {
@@ -20,12 +20,12 @@ internal sealed class Outcome(ClusterState state, Transition transition)
                 continue;
             }
 
-            if (IsUnlisted(resource)) continue;
+            if (IsOmittedFromList(resource)) continue;
             foreach (var primitive in resource.Primitives)
             {
                 // Implied resources are those that the scheduler has added to the configured ones.
                 if (primitive.Definition.IsImplied) continue;
-                if (primitive.Parent is { Kind: ResourceKind.Group } group && IsUnlisted(group)) continue;
+                if (primitive.Parent is { Kind: ResourceKind.Group } group && IsOmittedFromList(group)) continue;
                 placed.Add(GetFinalPlacement(primitive));
             }
         }
@@ -54,7 +54,7 @@ internal sealed class Outcome(ClusterState state, Transition transition)
     /// <summary>
     /// Whether to omit an unmanaged group or clone that is active only on offline nodes, as Pacemaker does.
     /// </summary>
-    private bool IsUnlisted(Instance resource)
+    private bool IsOmittedFromList(Instance resource)
     {
         if (!state.HasQuirk(Quirk.LeftBehindIsUnlisted) || resource.IsPrimitive) return false;
         if (!Array.Exists(resource.Primitives, IsUnmanagedOnOfflineNodes)) return false;

@@ -67,7 +67,7 @@ public static class Scheduler
         // Pacemaker stores a promotion score in the node attribute "master-" followed by the instance's id.
         var value = node.Attributes["master-" + instance.GetActionId(node)];
         // The instances of an anonymous clone may also use an attribute without an instance number.
-        if (instance.EnclosingClone is { Clone.IsUnique: false })
+        if (instance.EnclosingClone is { CloneSettings.IsUnique: false })
             value ??= node.Attributes["master-" + instance.Definition.Id];
         return value is null ? null : Written.Score(value);
     }

@@ -72,7 +72,8 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
         if (isOwnElection && !Record.IsElecting) return BecomePrimary();
 
         // Give up if the copies on the members cannot elect this one, unless an operator has forced it.
-        var cannotWin = Record.Forced != input.Self && (Record.IsForeign(Local) || !HaveEveryWrite(MemberCopies));
+        var cannotWin =
+            Record.Forced != input.Self && (Record.IsForeign(Local) || !HaveEveryAcknowledgedWrite(MemberCopies));
         // The manager cannot run another action on this database instance during an attempt, so the attempt must end.
         var isOverdue = input.IsElectionStalled || input.Age >= input.PromotionTimeout - PromotionMargin;
         var isBlockedByProcedure = Record.Procedure is { HoldsElections: true };
@@ -104,8 +105,9 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
 
         // Wait for more answers. Even a forced candidate waits a while if running copies could complete a proof.
         var mayStillGetProof =
-            input.Age < ForcedTimeout && HaveEveryWrite(answered | MemberCopies.Where(_state.IsServerRunning));
-        var awaitsProof = !HaveEveryWrite(fetchableCopies) && (!needsForce || mayStillGetProof);
+            input.Age < ForcedTimeout
+                && HaveEveryAcknowledgedWrite(answered | MemberCopies.Where(_state.IsServerRunning));
+        var awaitsProof = !HaveEveryAcknowledgedWrite(fetchableCopies) && (!needsForce || mayStillGetProof);
         if (awaitsProof || AwaitsOptionalAnswer(input.Age, fetchableCopies))
             return FreezeUnlessResuming() ?? new CopyStep.Wait();
 
@@ -158,7 +160,8 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
     /// </summary>
     private CopyStep? FreezeUnlessResuming() => WillResume ? null : StandbyRules.NextFreezeStep(Local);
 
-    private bool HaveEveryWrite(NodeSet copies) => Succession.FindMissingNodes(_state, input.Nodes, copies).IsEmpty;
+    private bool HaveEveryAcknowledgedWrite(NodeSet copies) =>
+        Succession.FindMissingNodes(_state, input.Nodes, copies).IsEmpty;
 
     private bool IsAhead(NodeId node) =>
         _state.ReportOf(node) is { Copy.Position: var end } && Local.Position.IsBehind(end);
@@ -170,7 +173,7 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
     private bool HasBetterCandidate(NodeSet answered, NodeSet fetchableCopies)
     {
         // A copy that the proof needs is ahead of this one, and cannot send its WAL.
-        if (HaveEveryWrite(answered) && !HaveEveryWrite(fetchableCopies)) return true;
+        if (HaveEveryAcknowledgedWrite(answered) && !HaveEveryAcknowledgedWrite(fetchableCopies)) return true;
 
         // This copy is still replaying its own WAL, and another one could serve at once.
         var isOnlyReplaying = Local is { IsReplaying: true, Upstream: null };
@@ -235,13 +238,13 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
     /// acknowledged write) at once, so that a failover is possible even if this node is lost before any standby follows
     /// it.
     /// </summary>
-    private DatabaseRecord BuildWinningRecord(CopyReport[] others, bool needsForce)
+    private DatabaseRecord BuildWinningRecord(CopyReport[] otherCopies, bool needsForce)
     {
         var isAsync = input.Settings.Mode == ReplicationMode.Async;
-        var awaited = others.Where(each => !input.NeverSyncNodes.Contains(each.Node)).Select(each => each.Name);
+        var awaited = otherCopies.Where(each => !input.NeverSyncNodes.Contains(each.Node)).Select(each => each.Name);
         var rule = isAsync ? SyncRule.Alone : SyncRule.Awaiting(awaited);
         var copiesAtSamePosition =
-            others.Where(each => each.Copy.Position == Local.Position).Select(each => each.Name).ToArray();
+            otherCopies.Where(each => each.Copy.Position == Local.Position).Select(each => each.Name).ToArray();
         var completeCopies = FindCompleteCopies(copiesAtSamePosition, needsForce);
 
         // A restart procedure that was switching the primary is done with that stage.

@@ -20,7 +20,7 @@ internal sealed class ElectionStallDetector
     /// </summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
 
-    private const int CommitsPerStep = 3;
+    private const int ToleratedCommitCount = 3;
 
     private ElectionProgress _lastProgress;
 
@@ -32,7 +32,7 @@ internal sealed class ElectionStallDetector
 
     // This node's latest attempt and the one before it, each with the time that it has waited for its opening commit.
     // A field is reset to attempt zero once that commit has been seen.
-    private (ulong Attempt, TimeSpan Waited) _currentAttempt, _previousAttempt;
+    private (ulong Attempt, TimeSpan Waited) _currentCommitWait, _previousCommitWait;
 
     /// <summary>
     /// Records the progress that the input shows, and returns it with <see cref="CopyInput.IsElectionStalled"/> set.
@@ -43,15 +43,16 @@ internal sealed class ElectionStallDetector
         var isNewAttempt = progress.Attempt != _lastProgress.Attempt && progress.Attempt != 0;
         if (isNewAttempt)
         {
-            if (_currentAttempt.Attempt != 0) _previousAttempt = _currentAttempt;
-            _currentAttempt = (progress.Attempt, input.Age);
+            if (_currentCommitWait.Attempt != 0) _previousCommitWait = _currentCommitWait;
+            _currentCommitWait = (progress.Attempt, input.Age);
         }
 
         if (progress != _lastProgress) _ageAtLastProgress = input.Age;
         _lastProgress = progress;
         MeasureCommit(input);
         var timeWithoutProgress = input.Age - _ageAtLastProgress;
-        var isStalled = timeWithoutProgress >= Timeout && timeWithoutProgress >= CommitsPerStep * _lastCommitDuration;
+        var isStalled =
+            timeWithoutProgress >= Timeout && timeWithoutProgress >= ToleratedCommitCount * _lastCommitDuration;
         return input with { IsElectionStalled = isStalled };
     }
 
@@ -74,22 +75,22 @@ internal sealed class ElectionStallDetector
     private void MeasureCommit(CopyInput input)
     {
         if (input.Attempt == 0 || input.State is not { Record.Attempt: var committedAttempt }) return;
-        if (_currentAttempt.Attempt == input.Attempt) _currentAttempt.Waited = input.Age;
+        if (_currentCommitWait.Attempt == input.Attempt) _currentCommitWait.Waited = input.Age;
         if (committedAttempt == 0) return;
 
         // The previous attempt's commit has arrived late. It took that attempt's wait, plus the age of this attempt.
-        if (committedAttempt == _previousAttempt.Attempt)
+        if (committedAttempt == _previousCommitWait.Attempt)
         {
-            _lastCommitDuration = _previousAttempt.Waited + input.Age;
-            _previousAttempt = default;
+            _lastCommitDuration = _previousCommitWait.Waited + input.Age;
+            _previousCommitWait = default;
         }
 
         // The current attempt's commit has arrived, so neither attempt is waiting any more.
-        if (committedAttempt == _currentAttempt.Attempt)
+        if (committedAttempt == _currentCommitWait.Attempt)
         {
-            _lastCommitDuration = _currentAttempt.Waited;
-            _previousAttempt = default;
-            _currentAttempt = default;
+            _lastCommitDuration = _currentCommitWait.Waited;
+            _previousCommitWait = default;
+            _currentCommitWait = default;
         }
     }
 

@@ -52,9 +52,9 @@ internal static class PrimaryRules
         var eligibleNodes = input.Members - input.NeverSyncNodes;
         var hasReachableStandby =
             streams.Any(each => eligibleNodes.Contains(each.Copy.Node) && AcceptsClients(each.Copy));
-        CopyName[] streaming = [.. streams.Select(each => each.Copy).Where(MayBeSynchronous)];
+        CopyName[] streamingCandidates = [.. streams.Select(each => each.Copy).Where(MayBeSynchronous)];
         CopyName[] alreadySynchronous = [.. record.Rule.Awaited.Where(MayBeSynchronous)];
-        var rule = ChooseRule(input, streaming, alreadySynchronous);
+        var rule = ChooseRule(input, streamingCandidates, alreadySynchronous);
 
         // Every write acknowledged under an earlier rule lies before the barrier, so a standby past it has them all.
         var hasCaughtUp = rule == record.Rule
@@ -62,14 +62,15 @@ internal static class PrimaryRules
 
         // In asynchronous mode, only the standbys within the allowed lag may replace this primary. Near lists them.
         var minLsnWithinLag = local.Position.Lsn - Math.Min(local.Position.Lsn, input.Settings.MaxLagBytes);
-        var withinLag = streams.Where(each => each.Flushed >= minLsnWithinLag).Select(each => each.Copy).Distinct();
+        var copiesWithinLag =
+            streams.Where(each => each.Flushed >= minLsnWithinLag).Select(each => each.Copy).Distinct();
 
         // Steps 1 and 3: commit the rule and its holders.
         var nextRecord = record with
         {
             Rule = rule,
             Holders = hasCaughtUp ? rule.Awaited : ExtendHolders(record.Holders, rule, IsUsable),
-            Near = input.Settings.Mode == ReplicationMode.Async ? [.. withinLag] : [],
+            Near = input.Settings.Mode == ReplicationMode.Async ? [.. copiesWithinLag] : [],
             // An operator's choice of the next winner ends once there is a primary.
             Forced = null,
             // Zero resumes archiving, which waits until the primary has checked that the archive is this database's.
@@ -111,11 +112,11 @@ internal static class PrimaryRules
     /// Chooses the synchronous standbys, preferring members of the view. The stream to a lost node lasts until it times
     /// out, so the view shows the loss first.
     /// </summary>
-    private static SyncRule ChooseRule(CopyInput input, CopyName[] streaming, CopyName[] alreadySynchronous)
+    private static SyncRule ChooseRule(CopyInput input, CopyName[] streamingCandidates, CopyName[] alreadySynchronous)
     {
         if (input.Settings.Mode == ReplicationMode.Async) return SyncRule.Alone;
         // Standbys that are already synchronous rank first.
-        var ranked = streaming.OrderBy(each => !alreadySynchronous.Contains(each));
+        var ranked = streamingCandidates.OrderBy(each => !alreadySynchronous.Contains(each));
 
         // A new primary keeps the standbys of its rule for a while, even if they do not stream yet.
         var stillConnecting = input.Age < StandbyConnectGrace ? alreadySynchronous : [];

@@ -67,9 +67,9 @@ internal static class ProcedureRules
     /// waits only for members.
     /// </summary>
     private static NodeSet GetAwaitedStandbys(
-        DatabaseState state, DatabaseProcedure procedure, NodeSet nodes, NodeSet members)
+        DatabaseState state, DatabaseProcedure procedure, NodeSet configuredNodes, NodeSet members)
     {
-        var participants = procedure.Nodes & nodes;
+        var participants = procedure.Nodes & configuredNodes;
         if (procedure.Stage == DatabaseStage.Following) participants &= members;
         return participants.Where(node => node != state.Record.Primary?.Node);
     }

@@ -97,17 +97,17 @@ internal static class ReplacementRules
             // published, and of this copy's current position.
             var stateWithOwnReport = state.With(new CopyReport(input.Self, record.Election, input.Local));
             var publishedEnd = KnownWal.FromFurthestCopy(state, minPosition: default, input.Nodes).End;
-            var end = KnownWal.FromFurthestCopy(stateWithOwnReport, publishedEnd, input.Nodes).End;
+            var oldWalEnd = KnownWal.FromFurthestCopy(stateWithOwnReport, publishedEnd, input.Nodes).End;
             var restoresLatestState = procedure.Goal.Time == DatabaseGoal.Latest;
-            if (!restoresLatestState) return EnterWorkingStage(procedure with { FormerEnd = end });
+            if (!restoresLatestState) return EnterWorkingStage(procedure with { FormerEnd = oldWalEnd });
 
             // A restore to the latest state must reach every commit. Unless this copy was the primary, it therefore
             // waits for the final positions of the other copies, whose nodes it stores in Unchecked.
-            var present = (procedure.Nodes & input.Members).Where(state.IsServerRunning) + input.Self;
-            if (!KnownWal.FindAbsentCopiesPossiblyAhead(stateWithOwnReport, input.Nodes, present).IsEmpty)
+            var runningCopyNodes = (procedure.Nodes & input.Members).Where(state.IsServerRunning) + input.Self;
+            if (!KnownWal.FindAbsentCopiesPossiblyAhead(stateWithOwnReport, input.Nodes, runningCopyNodes).IsEmpty)
                 return CommitFailure(record, procedure, AbsentCopyMessage);
-            var nodesToAwait = record.Primary == input.Name ? NodeSet.Empty : present - input.Self;
-            return EnterWorkingStage(procedure with { FormerEnd = end, Unchecked = nodesToAwait });
+            var nodesToAwait = record.Primary == input.Name ? NodeSet.Empty : runningCopyNodes - input.Self;
+            return EnterWorkingStage(procedure with { FormerEnd = oldWalEnd, Unchecked = nodesToAwait });
         }
 
         // Opens an election that nobody can win, which freezes the standbys and supersedes any candidate.
@@ -173,10 +173,11 @@ internal static class ReplacementRules
         // Only an upgrade has From, which is the previous version and its paths. An upgrade saves the old record in
         // Former for an undo, and clears the traces of earlier restores (Left and Restored). Setting NewSystem suspends
         // archiving until the archive has been checked.
-        if (procedure.From is { } place && record.Primary is { } primary)
+        if (procedure.From is { } previousInstallation && record.Primary is { } primary)
             return next with
             {
-                Former = new(place, record.System, record.Timeline, primary, record.Holders, record.ResumedAt),
+                Former = new(
+                    previousInstallation, record.System, record.Timeline, primary, record.Holders, record.ResumedAt),
                 Left = null, Restored = null, NewSystem = replacement.System,
             };
 

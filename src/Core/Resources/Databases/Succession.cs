@@ -120,7 +120,7 @@ internal static class Succession
         if (!CanWinWithoutLoss(state, nodes, present, node)) return Score.MinusInfinity;
 
         var isBehind = GetValidCopies(state, present).Any(each => ownCopy.Position.IsBehind(each.Position));
-        var name = new CopyName(node, ownCopy.Id);
+        var ownCopyName = new CopyName(node, ownCopy.Id);
         // A copy that is behind must fetch WAL. It cannot if it has failed to follow its last upstream server.
         var hasFailedToFollow = ownCopy.Obstacle != FollowObstacle.None;
         if (isBehind && hasFailedToFollow) return Score.MinusInfinity;
@@ -128,16 +128,18 @@ internal static class Succession
         if (!record.IsElecting && IsDesignatedPrimary(record, node, ownCopy, isBehind)) return DesignatedScore;
 
         // This precedes the test for replaying, so that the last primary is preferred even during its crash recovery.
-        if (isHealthy && record.Primary == name && !record.IsElecting) return CompleteScore;
+        if (isHealthy && record.Primary == ownCopyName && !record.IsElecting) return CompleteScore;
         if (ownCopy is { IsReplaying: true } or { Server: ServerState.Starting, IsFinal: false }) return ReplayingScore;
 
         // An election that is still open was declined by its candidate, perhaps because a firewall kept that candidate
         // from fetching WAL. So prefer a copy that has nothing to fetch.
         if (record.IsElecting && isBehind) return FetchingScore;
-        var hasEveryWrite = record.Primary is null ? !isBehind : record.Primary == name;
+        var hasEveryWrite = record.Primary is null ? !isBehind : record.Primary == ownCopyName;
         if (hasEveryWrite) return CompleteScore;
         if (GetValidCopies(state, present).Any(HasMoreSlots)) return MissingSlotsScore;
-        return record.Rule.Awaited.Contains(name) || record.Near.Contains(name) ? SynchronousOrNearScore : StandbyScore;
+        return record.Rule.Awaited.Contains(ownCopyName) || record.Near.Contains(ownCopyName)
+            ? SynchronousOrNearScore
+            : StandbyScore;
 
         bool HasMoreSlots(LocalCopy other) =>
             other.Server != ServerState.Primary && other.Slots.Count > ownCopy.Slots.Count;

@@ -62,18 +62,18 @@ internal static class UpstreamRules
             return new CopyStep.Attach();
 
         // CheckedUpstream is the result of the last Check, or null if there is none.
-        var step = details.CheckedUpstream is { } upstreamWal
+        var stepAfterCheck = details.CheckedUpstream is { } upstreamWal
             ? CompareHistories(ownHistory, upstreamWal, isPrimary: primary is not null)
             : null;
 
         // A rejection without a fork means that this copy has not diverged, but the upstream lacks the WAL it needs.
-        var isWalMissing = step is CopyStep.Reject { Fork: null };
+        var isWalMissing = stepAfterCheck is CopyStep.Reject { Fork: null };
         // Get that WAL from the archive. Each Fetch gets only some WAL, and the next waits until the replay has ended,
         // so a copy that is far behind does not fill its disk.
         var mayFetch = primary is not null && input.Settings.HasArchive && !details.HasFetchFailed;
         if (isWalMissing && mayFetch)
             return local.IsReplaying ? null : new CopyStep.Fetch(upstream);
-        if (step is not null) return step;
+        if (stepAfterCheck is not null) return stepAfterCheck;
 
         // The time is null before the first check, which is therefore due at once.
         var wasCheckedRecently = details.TimeSinceUpstreamCheck is { } elapsed && elapsed < CheckInterval;

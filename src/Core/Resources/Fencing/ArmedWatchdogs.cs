@@ -125,7 +125,7 @@ internal sealed class ArmedWatchdogs(FencingState state)
 
     public void OnOwnWatchdogOpened(WatchdogOpened opened, Effects effects)
     {
-        SetFact(GetFact(state.Self) with { Incarnation = _incarnation, Armed = opened.Armed });
+        SetFact(GetFactOrEmpty(state.Self) with { Incarnation = _incarnation, Armed = opened.Armed });
         PersistChangedFacts(effects);
         SendNotice(effects);
     }
@@ -136,7 +136,7 @@ internal sealed class ArmedWatchdogs(FencingState state)
         _notices[from.Index] = notice;
         foreach (var fact in notice.Facts)
         {
-            var ownFact = GetFact(fact.Node);
+            var ownFact = GetFactOrEmpty(fact.Node);
             // A later incarnation's report replaces an earlier one. Within one incarnation, only "not armed" (the
             // default value) is replaced: the node may fail to open the device and succeed later. The reverse needs no
             // report, because a node never stops an armed watchdog without giving another proof, such as a detach.
@@ -165,7 +165,7 @@ internal sealed class ArmedWatchdogs(FencingState state)
     public string? ExplainUnprovenReset(NodeId node, FencingDevice device)
     {
         if (state.View is not { Level: >= FeatureLevel.ArmedWatchdogs } view) return null;
-        var fact = GetFact(node);
+        var fact = GetFactOrEmpty(node);
         var lastIncarnation = view.LastLifeOf(node);
 
         // A member's cluster file is always known. A remote node's is known if its last incarnation was compared.
@@ -198,7 +198,8 @@ internal sealed class ArmedWatchdogs(FencingState state)
     /// node may have missed a change that shortened it.
     /// </summary>
     public WatchdogTimes GetWatchdogTimes(NodeId node, FencingDevice device) =>
-        new(new TimeSpan(Math.Max(WatchdogTerms.FromDevice(device).Timeout.Ticks, GetFact(node).Armed.Timeout.Ticks)));
+        new(new TimeSpan(
+            Math.Max(WatchdogTerms.FromDevice(device).Timeout.Ticks, GetFactOrEmpty(node).Armed.Timeout.Ticks)));
 
     /// <summary>
     /// Whether every other member has reported, in this view, the same configured watchdog for the fact's node.
@@ -227,7 +228,7 @@ internal sealed class ArmedWatchdogs(FencingState state)
         var nodes = _facts.Values.Aggregate(Cluster.AllNodes, (all, each) => all + each.Node);
         foreach (var node in nodes)
         {
-            var ownFact = GetFact(node);
+            var ownFact = GetFactOrEmpty(node);
             var configuredWatchdog = WatchdogTerms.FromDevice(Cluster.FindWatchdog(node));
             if (ownFact.Configured == configuredWatchdog) continue;
             var doubtedIncarnation = Math.Max(ownFact.Doubted, lastSeen.ElementAtOrDefault(node.Index));
@@ -248,8 +249,9 @@ internal sealed class ArmedWatchdogs(FencingState state)
         foreach (var node in WatchedRemoteNodes)
         {
             var lastIncarnation = lastSeen.ElementAtOrDefault(node.Index);
-            if (lastIncarnation > GetFact(node).Seen)
-                SetFact(DoubtUncomparedPredecessor(lastIncarnation, GetFact(node)) with { Seen = lastIncarnation });
+            if (lastIncarnation > GetFactOrEmpty(node).Seen)
+                SetFact(
+                    DoubtUncomparedPredecessor(lastIncarnation, GetFactOrEmpty(node)) with { Seen = lastIncarnation });
         }
     }
 
@@ -262,14 +264,15 @@ internal sealed class ArmedWatchdogs(FencingState state)
     {
         if (_contacts is not { } contacts) return false;
         var uncompared =
-            (WatchedRemoteNodes & contacts.Reachable).Where(node => contacts.LifeOf(node) > GetFact(node).Compared);
+            (WatchedRemoteNodes & contacts.Reachable)
+                .Where(node => contacts.LifeOf(node) > GetFactOrEmpty(node).Compared);
         foreach (var node in uncompared) MarkCompared(node, contacts.LifeOf(node));
         return !uncompared.IsEmpty;
     }
 
     private void MarkCompared(NodeId node, ulong incarnation)
     {
-        var ownFact = GetFact(node);
+        var ownFact = GetFactOrEmpty(node);
         if (incarnation <= ownFact.Compared) return;
         // Nothing is known of the incarnations before the first comparison. So the first one that is compared is
         // doubted too, and has to report what it has armed.
@@ -287,14 +290,14 @@ internal sealed class ArmedWatchdogs(FencingState state)
             ? fact with { Doubted = Math.Max(fact.Doubted, fact.Seen) }
             : fact;
 
-    private WatchdogFact GetFact(NodeId node) =>
+    private WatchdogFact GetFactOrEmpty(NodeId node) =>
         _facts.TryGetValue(node.Index, out var fact)
             ? fact
             : new WatchdogFact(node, Configured: default, Doubted: 0, Incarnation: 0, Armed: default);
 
     private void SetFact(WatchdogFact fact)
     {
-        if (fact == GetFact(fact.Node)) return;
+        if (fact == GetFactOrEmpty(fact.Node)) return;
         _facts[fact.Node.Index] = fact;
         _dirtyNodes += fact.Node;
     }
@@ -302,7 +305,7 @@ internal sealed class ArmedWatchdogs(FencingState state)
     private void PersistChangedFacts(Effects effects)
     {
         if (_protocolLevel < FeatureLevel.ArmedWatchdogs) return;
-        foreach (var node in _dirtyNodes) effects.Write(new WatchdogRecord(GetFact(node)));
+        foreach (var node in _dirtyNodes) effects.Write(new WatchdogRecord(GetFactOrEmpty(node)));
         _dirtyNodes = NodeSet.Empty;
     }
 

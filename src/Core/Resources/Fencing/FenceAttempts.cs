@@ -399,7 +399,7 @@ internal sealed class FenceAttempts(
         attempt.IsExecuting = true;
         // Only a real power switch cuts the power. A watchdog, a kdump device or a fabric switch does not.
         attempt.CutsPower =
-            level.Switches.Any(each => each is { IsWatchdog: false, IsKdump: false, LeavesPower: false });
+            level.FencingSwitches.Any(each => each is { IsWatchdog: false, IsKdump: false, LeavesPower: false });
         effects.Raise(new FenceBegun(attempt.Target, attempt.Executor, level.Id, attempt.TryNumber));
 
         // The executor may leave a repeatedly fenced node powered off, unless an operator has ordered this fencing.

@@ -82,7 +82,7 @@ internal sealed class FenceExecution(
         if (watchdog is null && level.Devices.Any(device => device.IsWatchdog))
             return activeTry.CreateResult(now, FenceOutcome.Failed, "the watchdogs are disarmed");
         activeTry.PendingSwitches
-            .AddRange(level.Switches.Where(device => !device.IsWatchdog || device.Id == watchdog?.Id));
+            .AddRange(level.FencingSwitches.Where(device => !device.IsWatchdog || device.Id == watchdog?.Id));
         activeTry.PendingHeuristics.AddRange(level.Heuristics);
         CallDevices(activeTry, PowerAction.Off, effects);
         return null;
@@ -233,7 +233,7 @@ internal sealed class FenceExecution(
         // the newest one. That holds only if every switch of the level is really queried, which a watchdog is not.
         var request = activeTry.Request;
         var queriesEverySwitch =
-            activeTry.PendingSwitches.Count(device => !device.IsWatchdog) == activeTry.Level?.Switches.Count;
+            activeTry.PendingSwitches.Count(device => !device.IsWatchdog) == activeTry.Level?.FencingSwitches.Count;
         if (queriesEverySwitch)
             // Life is the incarnation that the confirmation will name.
             activeTry.Request = request with { Life = Math.Max(request.Life, view?.LastLifeOf(request.Target) ?? 0) };
@@ -374,7 +374,7 @@ internal sealed class FenceExecution(
         /// are verified only after all have replied, because they must be seen off at the same time.
         /// </summary>
         public bool VerifiesDevicesSeparately =>
-            Level?.Switches is { Count: > 1 } switches && switches.All(each => each.LeavesPower);
+            Level?.FencingSwitches is { Count: > 1 } switches && switches.All(each => each.LeavesPower);
 
         /// <summary>
         /// Whether this retry fences only the paths that are still open, because an earlier try may have partly

@@ -113,7 +113,7 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
     internal DetachedNodes Detached => _attempts.LastReportedState.Detached;
 
     /// <summary>The nodes of the view that may get resources.</summary>
-    internal NodeSet Admitted => _admission.Admitted;
+    internal NodeSet Admitted => _admission.AdmittedNodes;
 
     public NodeSet Pending => _attempts.LastReportedState.Pending;
 
@@ -254,7 +254,7 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
                 _absences.OnPeriodElapsed(due, _state.KnownOff, _state.IsQuorate, effects);
                 break;
             case SteadyDue due when _loopDetector.HasWindowPassed(input.Now, due.Node):
-                OnSteadyDue(due, effects);
+                OnFenceLoopWindowPassed(due, effects);
                 break;
             case OrdersDue:
                 _commands.OnResendDue(effects);
@@ -326,7 +326,7 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
         _admission.Handle(input);
     }
 
-    private void OnSteadyDue(SteadyDue due, Effects effects)
+    private void OnFenceLoopWindowPassed(SteadyDue due, Effects effects)
     {
         _loopDetector.ClearHistory(due.Node);
         _attempts.ReportState(effects);

@@ -203,12 +203,12 @@ internal sealed class FencingState(NodeId self, ClusterConfiguration configurati
     /// </summary>
     public void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {
-        var isNew = View?.Id != decided.View.Id;
+        var isNewView = View?.Id != decided.View.Id;
         Invariant.That(decided.View.Contains(self));
         Invariant.That(View is null || decided.View.Id.CompareTo(View.Id) >= 0);
         View = decided.View;
         IsQuorate = Authority.MayFence(decided);
-        if (!isNew) return;
+        if (!isNewView) return;
         _hasNoticeWaitExpired = false;
         _nodesSeenInViews |= View.Nodes;
         // A doubted fact is harmless once the peer has joined: it covers only the peer's old incarnation.

@@ -49,13 +49,13 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
     private AdmissionChanged _lastVerdict = AdmissionChanged.Admitted;
 
     // Whether this node's watchdog is ready. Null until that is first known; admission does not depend on it till then.
-    private SelfFencingChanged? _selfFencing;
+    private SelfFencingChanged? _watchdogReadiness;
 
     // The members that have stored this node's report in this view.
     private NodeSet _acknowledgedBy;
 
     // The peers whose reports this node has yet to acknowledge.
-    private NodeSet _awaitingAcknowledgement;
+    private NodeSet _peersToAcknowledge;
 
     // Whether a device has cut this node's storage, or does not answer whether it has.
     private bool _lacksStorage;
@@ -68,7 +68,7 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
     private bool _hasTimedOut;
 
     /// <summary>The nodes of the view, except those that have reported in it that they are not admitted.</summary>
-    public NodeSet Admitted
+    public NodeSet AdmittedNodes
     {
         get
         {
@@ -99,10 +99,10 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
     /// between two tries, because the failed try may have cut the storage of a member that has not noticed yet
     /// (scenario <c>a-member-that-a-hanging-device-has-cut-off-is-reported</c>).
     /// </summary>
-    /// <param name="pending">The nodes that this one wants fenced.</param>
-    public IEnumerable<Finding> GetFindings(NodeSet pending)
+    /// <param name="nodesToFence">The nodes that this one wants fenced.</param>
+    public IEnumerable<Finding> GetFindings(NodeSet nodesToFence)
     {
-        var pendingMembers = pending & (state.View?.Nodes ?? NodeSet.Empty);
+        var pendingMembers = nodesToFence & (state.View?.Nodes ?? NodeSet.Empty);
         var pendingStorageFencings = pendingMembers.Where(
             node => state.Configuration.Fencing.Any(device => device.LeavesPower && device.Targets.Contains(node)));
         return (MembersBeingCut | pendingStorageFencings)
@@ -115,7 +115,7 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
         switch (input.Event)
         {
             case SelfFencingChanged selfFencing:
-                _selfFencing = selfFencing;
+                _watchdogReadiness = selfFencing;
                 break;
             case StorageChanged storage:
                 _lacksStorage = storage.Access is StorageAccess.Cut or StorageAccess.Unclear;
@@ -124,7 +124,7 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
                 _peerReports.RemoveAll(each => each.From == from);
                 _peerReports.Add((from, report));
                 var asksForAcknowledgement = report.IsArmed;
-                if (asksForAcknowledgement) _awaitingAcknowledgement += from;
+                if (asksForAcknowledgement) _peersToAcknowledge += from;
                 break;
             case AdmissionStored stored when stored.View == _ownReport.View:
                 _acknowledgedBy += from;
@@ -156,7 +156,7 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
         AcknowledgeReports(view, effects);
 
         // Members of an older protocol level send no acknowledgements, so there is nothing to wait for.
-        if (!_isStoredByQuorum && _selfFencing is { IsReady: true } && state.IsQuorate)
+        if (!_isStoredByQuorum && _watchdogReadiness is { IsReady: true } && state.IsQuorate)
             _isStoredByQuorum = !areReportsSupported || HasQuorumAcknowledged(view);
         StartTimeoutOnce(effects);
         RaiseVerdictIfChanged(effects);
@@ -166,7 +166,7 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
     /// <summary>Starts the admission timeout when a node with a watchdog first has quorum.</summary>
     private void StartTimeoutOnce(Effects effects)
     {
-        if (_selfFencing is null || !state.IsQuorate || _isTimeoutStarted) return;
+        if (_watchdogReadiness is null || !state.IsQuorate || _isTimeoutStarted) return;
         _isTimeoutStarted = true;
         effects.After(state.Configuration.Timing.Patience, new AdmissionOverdue());
     }
@@ -175,7 +175,7 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
     {
         // The stage Voter tells the peers that this node votes, but is not admitted.
         var stage = _lastVerdict.IsAdmitted && !_lacksStorage ? NodeStage.Admitted : NodeStage.Voter;
-        var needsAcknowledgements = _selfFencing is { IsReady: true } && !_isStoredByQuorum;
+        var needsAcknowledgements = _watchdogReadiness is { IsReady: true } && !_isStoredByQuorum;
         var cutting = execution.TargetsBeingCut & view.Nodes;
         var isUnchanged =
             stage == _ownReport.Stage && needsAcknowledgements == _ownReport.IsArmed && cutting == _ownReport.Cutting;
@@ -193,7 +193,7 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
         effects.Send(nodes, _ownReport);
         foreach (var (from, report) in _peerReports)
             if (nodes.Contains(from) && report.IsArmed)
-                _awaitingAcknowledgement += from;
+                _peersToAcknowledge += from;
     }
 
     /// <summary>
@@ -205,8 +205,8 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
     {
         foreach (var (from, report) in _peerReports)
         {
-            if (report.View != view.Id || !_awaitingAcknowledgement.Contains(from)) continue;
-            _awaitingAcknowledgement -= from;
+            if (report.View != view.Id || !_peersToAcknowledge.Contains(from)) continue;
+            _peersToAcknowledge -= from;
             effects.Send(from, new AdmissionStored(view.Id));
         }
     }
@@ -236,13 +236,14 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
     {
         if (MembersBeingCut.Contains(state.Self)) return new(IsAdmitted: false, "a request to fence it is still open");
 
-        // A node without a watchdog has no _selfFencing, and waits for nothing.
-        if (_selfFencing is null || (_isStoredByQuorum && _selfFencing.IsReady)) return AdmissionChanged.Admitted;
+        // A node without a watchdog has no _watchdogReadiness, and waits for nothing.
+        if (_watchdogReadiness is null || (_isStoredByQuorum && _watchdogReadiness.IsReady))
+            return AdmissionChanged.Admitted;
 
         // This node is not admitted yet. The obstacle is the reason that planning is given. While it is empty, planning
         // expects admission soon and waits. After the timeout, give a reason, so that planning stops waiting.
-        var isPlanningWaiting = _selfFencing.Obstacle == "";
-        var obstacle = isPlanningWaiting && _hasTimedOut ? "it cannot be fenced yet" : _selfFencing.Obstacle;
+        var isPlanningWaiting = _watchdogReadiness.Obstacle == "";
+        var obstacle = isPlanningWaiting && _hasTimedOut ? "it cannot be fenced yet" : _watchdogReadiness.Obstacle;
         return new(IsAdmitted: false, obstacle);
     }
 }

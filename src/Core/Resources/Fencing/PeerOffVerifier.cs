@@ -82,7 +82,8 @@ internal sealed class PeerOffVerifier(FencingState state)
     {
         if (_isRefuted || DoubtedFact is not { Node: var peer } || state.HasEnded(peer)) return;
         _devicesReportingOff.Clear();
-        foreach (var device in GetVerifyingLevels(peer).SelectMany(level => level.Switches).DistinctBy(each => each.Id))
+        foreach (var device in GetVerifyingLevels(peer).SelectMany(level => level.FencingSwitches)
+            .DistinctBy(each => each.Id))
             QueryDevice(device, peer, effects);
     }
 
@@ -115,7 +116,7 @@ internal sealed class PeerOffVerifier(FencingState state)
         }
 
         var isVerified = GetVerifyingLevels(fact.Node)
-            .Any(level => level.Switches.All(each => _devicesReportingOff.Contains(each.Id)));
+            .Any(level => level.FencingSwitches.All(each => _devicesReportingOff.Contains(each.Id)));
         if (isVerified) return fact;
         if (_pendingCalls.Count == 0) effects.After(RetryInterval, new PeerCheckDue());
         return null;
@@ -151,7 +152,7 @@ internal sealed class PeerOffVerifier(FencingState state)
     private IEnumerable<FencingLevel> GetVerifyingLevels(NodeId peer) =>
         from level in Cluster.MemberNodes.Contains(peer) ? Cluster.LevelsOf(peer) : []
         let isSufficient = AgentScopes.ExplainInsufficientLevel(Cluster, level) is null
-        where isSufficient && level.Switches.All(CanVerify)
+        where isSufficient && level.FencingSwitches.All(CanVerify)
         select level;
 
     private bool CanVerify(FencingDevice device) =>

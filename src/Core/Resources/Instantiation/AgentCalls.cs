@@ -175,7 +175,7 @@ internal sealed class AgentCalls(LocalResources resources)
                 // agent that rejects the resource's definition does not show that the resource is gone.
                 if (AgentVerdict.IsAbsent(reply) && !AgentVerdict.RejectsDefinition(reply))
                     ProbeAgain(resource, effects);
-                else effects.After(Executor.TryAgainPause, new StopAgainDue(resource.Number, resource.Generation));
+                else effects.After(Executor.TryAgainPause, new StopAgainDue(resource.Number, resource.StateGeneration));
                 break;
             case AgentAction.Promote or AgentAction.Demote:
                 OnRoleChangeEnded(resource, reply, effects);
@@ -239,7 +239,8 @@ internal sealed class AgentCalls(LocalResources resources)
     /// </summary>
     public void OnProbeAgainDue(ProbeAgainDue due, Effects effects)
     {
-        if (resources.FindByNumber(due.Resource) is not { CallId: 0 } resource || due.Generation != resource.Generation)
+        if (resources.FindByNumber(due.Resource) is not { CallId: 0 } resource
+            || due.Generation != resource.StateGeneration)
             return;
         if (resource.State != ResourceState.Failed) Probe(resource, effects);
         else if (!resources.IsManaged(resource)) ProbeAgain(resource, effects);
@@ -257,7 +258,7 @@ internal sealed class AgentCalls(LocalResources resources)
     {
         while (_probeQueue.TryDequeue(out var next))
         {
-            if (next is not { State: ResourceState.Unknown, CallId: 0, IsGone: false }) continue;
+            if (next is not { State: ResourceState.Unknown, CallId: 0, IsOldInstanceGone: false }) continue;
             Probe(next, effects);
             return;
         }
@@ -350,7 +351,7 @@ internal sealed class AgentCalls(LocalResources resources)
         // still broken, another reset would not help. So block the resource instead, where that is allowed.
         if (resources.WasJustReset) resource.BlockIfBrokenSinceBoot();
         resources.EnterState(resource, ResourceState.StopFailed, effects);
-        effects.After(Executor.TryAgainPause, new StopAgainDue(resource.Number, resource.Generation));
+        effects.After(Executor.TryAgainPause, new StopAgainDue(resource.Number, resource.StateGeneration));
     }
 
     private void OnProbeEnded(LocalResource resource, AgentReply reply, Effects effects)
@@ -363,7 +364,7 @@ internal sealed class AgentCalls(LocalResources resources)
             // reported it stopped.
             resource.RecordError(AgentAction.Monitor, reply, ResourceBan.Here);
             resources.ReportStatus(resource, effects);
-            effects.After(Executor.TryAgainPause, new ProbeAgainDue(resource.Number, resource.Generation));
+            effects.After(Executor.TryAgainPause, new ProbeAgainDue(resource.Number, resource.StateGeneration));
         }
         else if (AgentVerdict.IsRunning(reply))
         {
@@ -429,14 +430,15 @@ internal sealed class AgentCalls(LocalResources resources)
             _ => (AgentAction.Stop, definition.StopTimeout),
         };
         timeout = notifications?.ConsumeRemainingTimeout(timeout, resources.Tickets.Now) ?? timeout;
-        CallAgent(resource, action, TimeSpan.Zero, timeout, effects, notifications?.PeerUpdate ?? resource.PeerUpdate);
+        CallAgent(
+            resource, action, TimeSpan.Zero, timeout, effects, notifications?.Notification ?? resource.PeerUpdate);
     }
 
     private void CallNotify(
         LocalResource resource, AutonomousNotificationBuilder notifications, bool isBefore, Effects effects)
     {
         var timeout = notifications.BeginNotification(resource.Definition, resources.Tickets.Now, isBefore);
-        CallAgent(resource, AgentAction.Notify, TimeSpan.Zero, timeout, effects, notifications.PeerUpdate);
+        CallAgent(resource, AgentAction.Notify, TimeSpan.Zero, timeout, effects, notifications.Notification);
     }
 
     /// <summary>

@@ -15,7 +15,7 @@ namespace Ocf.Resources;
 internal sealed class AutonomousNotificationBuilder(NodeSet self, NodeSet allNodes)
 {
     // What the agent is told: which action is about to run or has run, and on which nodes the clone is active.
-    private PeerNews _peerUpdate;
+    private PeerNews _notification;
 
     // When the first notification since the last action began; null if there was none.
     private Instant? _notifyingSince;
@@ -30,13 +30,13 @@ internal sealed class AutonomousNotificationBuilder(NodeSet self, NodeSet allNod
     public bool IsUrgent { get; private set; }
 
     /// <summary>The content of the current notification.</summary>
-    public PeerNews PeerUpdate => _peerUpdate;
+    public PeerNews Notification => _notification;
 
     /// <summary>Prepares the notifications for a demotion or stop of this node's instance.</summary>
     public void BeginAction(AgentAction action, bool isUrgent)
     {
         var promotedNodes = action == AgentAction.Demote ? self : NodeSet.Empty;
-        _peerUpdate = new PeerNews(IsBefore: true, action, self, allNodes, promotedNodes, Transition: null);
+        _notification = new PeerNews(IsBefore: true, action, self, allNodes, promotedNodes, Transition: null);
         IsAnnounced = false;
         IsUrgent = isUrgent;
     }
@@ -47,7 +47,7 @@ internal sealed class AutonomousNotificationBuilder(NodeSet self, NodeSet allNod
     /// </summary>
     public TimeSpan BeginNotification(Resource resource, Instant now, bool isBefore)
     {
-        _peerUpdate = _peerUpdate with { IsBefore = isBefore };
+        _notification = _notification with { IsBefore = isBefore };
         _notifyingSince ??= now;
         IsAnnounced = true;
         return IsUrgent ? new TimeSpan(resource.StopTimeout.Ticks / 4) : resource.MonitorTimeout;

@@ -32,7 +32,8 @@ internal sealed class AutonomousStopRunner(LocalResources resources, AgentCalls 
     /// <summary>Retries a failed stop after its pause, unless the resource's state has changed meanwhile.</summary>
     public void OnStopAgainDue(StopAgainDue due, Effects effects)
     {
-        if (resources.FindByNumber(due.Resource) is not { } resource || due.Generation != resource.Generation) return;
+        if (resources.FindByNumber(due.Resource) is not { } resource || due.Generation != resource.StateGeneration)
+            return;
         Invariant.That(resource.State == ResourceState.StopFailed);
         resource.AllowStopRetry();
         Advance(effects);
@@ -48,7 +49,8 @@ internal sealed class AutonomousStopRunner(LocalResources resources, AgentCalls 
         var tickets = resources.Tickets;
         // Let the tickets track which resources may be promoted, and report changes in their use.
         if (tickets.HasArbitratedTickets) tickets.AfterStep(resources.IsLeaving, effects);
-        var withExpiredTicket = tickets.HasArbitratedTickets ? tickets.FindExpired(resources.IsLeaving).ToArray() : [];
+        var withExpiredTicket =
+            tickets.HasArbitratedTickets ? tickets.FindResourcesToStopOrDemote(resources.IsLeaving).ToArray() : [];
         if (withExpiredTicket.Length > 0 || policy.MayRequireStops) Advance(withExpiredTicket, effects);
         policy.ReportProgress(effects);
     }
@@ -150,7 +152,7 @@ internal sealed class AutonomousStopRunner(LocalResources resources, AgentCalls 
     /// <summary>Returns what the plan needs to know about a resource.</summary>
     private StopSubject GetStopSubject(LocalResource resource)
     {
-        var state = resource.IsGone ? ResourceState.Stopped : resource.State;
+        var state = resource.IsOldInstanceGone ? ResourceState.Stopped : resource.State;
         var mayBePromoted = resource.State.MayBePromoted() || resource.IsFailedPrimary
             || resource is { State: ResourceState.Unknown, InstanceDefinition.IsPromotable: true };
         var hasProbeFailed = resource is { State: ResourceState.Unknown, CallId: 0, LastFailedAction: not null };

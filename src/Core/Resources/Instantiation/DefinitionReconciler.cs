@@ -44,7 +44,7 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
         var needsProbe = ApplyPendingChanges(resource, effects);
         if (needsProbe) calls.Probe(resource, effects);
         // A successor is not probed while its predecessor's agent is busy, so its probe may be due now.
-        if (resource.Successor is { State: ResourceState.Unknown, CallId: 0, IsGone: false } successor)
+        if (resource.Successor is { State: ResourceState.Unknown, CallId: 0, IsOldInstanceGone: false } successor)
             calls.Probe(successor, effects);
         ReloadIfNeeded(resource, effects);
     }
@@ -63,7 +63,7 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
     /// <summary>
     /// Handles an operator's reload request. The coordinator treats the next report as the end of the reload.
     /// </summary>
-    public void OnReloadWanted(LocalResource resource, Effects effects)
+    public void OnReloadRequested(LocalResource resource, Effects effects)
     {
         resource.RequestReload();
         ReloadIfNeeded(resource, effects);
@@ -196,14 +196,14 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
         if (resource.CallId != 0) return false;
 
         // Forget an orphan that is gone, or that is to be left running because it was unmanaged.
-        if (resource is { IsLeftRunning: true } or { IsOrphan: true, IsGone: true })
+        if (resource is { IsLeftRunning: true } or { IsOrphan: true, IsOldInstanceGone: true })
         {
             resources.ForgetOrphan(resource, effects);
             return false;
         }
 
         // Nothing runs with the old definition any more, so the configured one can replace it.
-        if (resource.IsGone)
+        if (resource.IsOldInstanceGone)
         {
             resource.SwitchToConfiguredDefinition();
             resources.StoreDefinition(resource, effects);
@@ -256,14 +256,14 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
     private void ReloadIfNeeded(LocalResource resource, Effects effects)
     {
         if (resource.CallId != 0) return;
-        var mayApply = resources.MayManageResources && resources.IsManaged(resource)
+        var mayApplyChangedParameters = resources.MayManageResources && resources.IsManaged(resource)
             && calls.PendingReloadCount < resources.Configuration.Properties.NodeActionLimit;
-        if (resource.TryBeginReload(mayApply, out var isDropped))
+        if (resource.TryBeginReload(mayApplyChangedParameters, out var isRequestDropped))
         {
             resources.StoreDefinition(resource, effects);
             calls.CallAgent(resource, AgentAction.Reload, TimeSpan.Zero, resource.Definition.StartTimeout, effects);
         }
-        else if (isDropped)
+        else if (isRequestDropped)
         {
             // A requested reload will not happen now. The coordinator waits for a report all the same.
             resources.ReportStatus(resource, effects);

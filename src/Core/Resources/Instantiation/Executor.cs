@@ -217,7 +217,7 @@ public sealed class Executor : IInstantiation, IDescribed
                 OnRestartWanted(wanted, effects);
                 break;
             case ReloadWanted wanted when _resources.TryAcceptRequest(input.From, wanted):
-                if (_resources.Find(wanted.Resource) is { } reloaded) _reconciler.OnReloadWanted(reloaded, effects);
+                if (_resources.Find(wanted.Resource) is { } reloaded) _reconciler.OnReloadRequested(reloaded, effects);
                 break;
             case StopOrphan order when _resources.IsFromCoordinator(input.From, order.View):
                 _reconciler.OnStopOrphan(order, effects);
@@ -397,9 +397,9 @@ public sealed class Executor : IInstantiation, IDescribed
         if (_resources.Find(request.Resource) is not { } resource) return;
         resource.CleanUp();
         // An agent may reject the outdated definition with which a resource was started, and so be unable to stop it.
-        // The cleanup then counts as the operator's confirmation that nothing runs with that definition (IsGone), and
-        // the reconciler can switch to the configured definition.
-        if (resource.IsGone) _reconciler.Advance(resource, effects);
+        // The cleanup then counts as the operator's confirmation that nothing runs with that definition
+        // (IsOldInstanceGone), and the reconciler can switch to the configured definition.
+        if (resource.IsOldInstanceGone) _reconciler.Advance(resource, effects);
         _monitoring.ClearTrace(resource);
         var isDown = resource.State is ResourceState.Stopped or ResourceState.Failed or ResourceState.StopFailed;
         var probesEvenIfRunning = request.LooksAlways;

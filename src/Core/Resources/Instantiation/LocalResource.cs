@@ -119,7 +119,7 @@ internal sealed class LocalResource(
     /// Whether this is an orphan or an outdated instance of which nothing runs any more. That includes one whose agent
     /// rejects the definition, provided that nothing can have been started with it.
     /// </summary>
-    public bool IsGone => (IsOrphan || IsOutdated)
+    public bool IsOldInstanceGone => (IsOrphan || IsOutdated)
         && (State == ResourceState.Stopped || (IsStuckOnDefinition && !_mayHaveRun));
 
     public int Number => number;
@@ -168,7 +168,7 @@ internal sealed class LocalResource(
     public bool WasRunning { get; private set; }
 
     /// <summary>Counts the changes of state. A timer carries this count, and is stale if the count has grown.</summary>
-    public long Generation { get; private set; }
+    public long StateGeneration { get; private set; }
 
     /// <summary>This node never probes and never starts the resource (<c>resource-discovery</c>).</summary>
     public bool IsProbingDisabled { get; private set; } = isProbingDisabled;
@@ -263,7 +263,7 @@ internal sealed class LocalResource(
     /// </summary>
     public void Restore(DefinitionRecord record)
     {
-        Invariant.That(Generation == 0 && record.Resource == Definition.Id);
+        Invariant.That(StateGeneration == 0 && record.Resource == Definition.Id);
         var stored = record.ToResource();
         SetAppliedDefinition(stored);
         _lastPromotable = stored.IsPromotable && !Definition.IsPromotable ? stored : null;
@@ -277,9 +277,9 @@ internal sealed class LocalResource(
     /// Restores the state <c>Expected</c>, which means that a live migration to this node was under way when the
     /// previous incarnation ended.
     /// </summary>
-    public void RestoreExpected()
+    public void RestoreIncomingMigration()
     {
-        Invariant.That(Generation == 0);
+        Invariant.That(StateGeneration == 0);
         if (State == ResourceState.Unknown) State = ResourceState.Expected;
     }
 
@@ -407,7 +407,7 @@ internal sealed class LocalResource(
     /// </summary>
     public void SwitchToConfiguredDefinition()
     {
-        Invariant.That(IsGone && !IsOrphan && CallId == 0);
+        Invariant.That(IsOldInstanceGone && !IsOrphan && CallId == 0);
         AppliedDefinition = Definition;
         HasUnconfirmedReload = false;
         _isDefinitionRejected = false;
@@ -459,7 +459,7 @@ internal sealed class LocalResource(
         var previousState = State;
         State = state;
         MayRetryStop = false;
-        Generation++;
+        StateGeneration++;
         UpdateInstanceFlags(previousState, state);
         BeginMonitors(previousState, state, isMonitorDue, effects);
         Invariant.That(state != ResourceState.Starting || Health is null);
@@ -468,7 +468,7 @@ internal sealed class LocalResource(
             || state is ResourceState.Starting or ResourceState.Promoting or ResourceState.Demoting;
         if (hasLiveInstance) Health ??= new InstanceHealth(Definition, number);
         else Health = null;
-        if (state.IsRunning()) Health?.Begin(Generation, previousState == ResourceState.Starting, effects);
+        if (state.IsRunning()) Health?.Begin(StateGeneration, previousState == ResourceState.Starting, effects);
     }
 
     /// <summary>Updates what is known about the instance after a change of state.</summary>
@@ -508,7 +508,7 @@ internal sealed class LocalResource(
         var monitorsPromptly = (previousState, state) is (ResourceState.Starting, ResourceState.Started)
             && Definition.CloneOptions is { Notifies: true };
         Monitors.Begin(
-            role, Generation, staggersFirstRuns: previousState == ResourceState.Unknown || previousState == state,
+            role, StateGeneration, staggersFirstRuns: previousState == ResourceState.Unknown || previousState == state,
             isMonitorDue, monitorsPromptly, effects);
     }
 
@@ -775,7 +775,7 @@ internal sealed class LocalResource(
     public ResourceStatus BuildStatus(ViewId view, bool isManaged, bool endsWithOrphan)
     {
         // Nothing of the old instance is left, and the configured definition has not been probed yet.
-        if (IsGone) return ResourceStatus.Unknown with { ActionId = GetLastActionId(view) };
+        if (IsOldInstanceGone) return ResourceStatus.Unknown with { ActionId = GetLastActionId(view) };
         var needsRestart =
             isManaged && RequiredRecovery == OnFail.Ignore && (MustRestart || endsWithOrphan) && State.IsRunning();
         // An unmanaged resource is restarted only once it is managed again. Report it as outdated already, because the

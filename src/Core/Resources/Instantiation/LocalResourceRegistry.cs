@@ -124,7 +124,7 @@ internal abstract class LocalResourceRegistry
     {
         if (resource.State != ResourceState.Stopped || IsManaged(resource)) return resource.State;
         var previousInstance = resource.Predecessor ?? FindReplacedOrphan(resource);
-        if (previousInstance is not { IsGone: false } orphan) return resource.State;
+        if (previousInstance is not { IsOldInstanceGone: false } orphan) return resource.State;
         var mayBePromoted = orphan.State.MayBePromoted() && resource.Definition.IsPromotable;
         return mayBePromoted ? ResourceState.Promoted : ResourceState.Started;
     }
@@ -133,7 +133,7 @@ internal abstract class LocalResourceRegistry
     private LocalResource? FindReplacedOrphan(LocalResource resource) =>
         _orphans.Count == 0 || resource.Predecessor is not null
             ? null
-            : Orphans.FirstOrDefault(each => each.Successor == resource && !each.IsGone);
+            : Orphans.FirstOrDefault(each => each.Successor == resource && !each.IsOldInstanceGone);
 
     /// <summary>
     /// Returns the resource that is waiting for this call; null if the call belongs to another incarnation.
@@ -163,13 +163,13 @@ internal abstract class LocalResourceRegistry
         // to B, and is now renamed back: the record of A would hide that B has become A
         // (scenario a-rename-undone-by-a-restart-stops-nothing-under-its-user).
         var renameCandidates = records.Where(each => !HasSuccessor(each) || Find(each.Resource) is null);
-        var renamed = RenameDetector.FindRenames(
+        var newIdsByOldId = RenameDetector.FindRenames(
             [.. renameCandidates.Select(each => each.ToResource())], Configuration.Resources);
-        var created = FindNewResources(records.Select(each => each.Resource).Concat(renamed.Values));
+        var newResources = FindNewResources(records.Select(each => each.Resource).Concat(newIdsByOldId.Values));
         foreach (var record in records)
         {
             var resource = Find(record.Resource);
-            var successor = Find(renamed.GetValueOrDefault(record.Resource, record.Successor));
+            var successor = Find(newIdsByOldId.GetValueOrDefault(record.Resource, record.Successor));
             // A deleted resource becomes an orphan if it has a successor or is to be stopped. Otherwise it is left
             // running.
             var mustBeTracked =
@@ -178,7 +178,7 @@ internal abstract class LocalResourceRegistry
             {
                 resource = Create(record.ToResource(), isProbingDisabled: false);
                 _orphans.Add(record.Resource, resource);
-                successor ??= FindReplacement(record.Dependencies, created);
+                successor ??= FindReplacement(record.Dependencies, newResources);
                 if (successor is { IsProbingDisabled: false }) successor.BecomeSuccessorOf(resource);
                 resource.MarkAsOrphan(record.Dependencies, isLeftRunning: false);
             }
@@ -207,7 +207,7 @@ internal abstract class LocalResourceRegistry
                 resource.SuspectMigration();
         else
             foreach (var id in expected.Resources)
-                (Find(id) ?? FindOrphan(id))?.RestoreExpected();
+                (Find(id) ?? FindOrphan(id))?.RestoreIncomingMigration();
     }
 
     public void ApplyManagementState(CareChanged managementState, Effects effects)
@@ -263,7 +263,7 @@ internal abstract class LocalResourceRegistry
         // Otherwise another resource may have been renamed to its id.
         var deletedBefore = _recentlyDeleted.Values
             .Where(each => next.FindResource(each.Id) < 0 || _orphans.ContainsKey(each.Id));
-        var renamed = RenameDetector.FindRenames([.. previous.Resources, .. deletedBefore], next.Resources);
+        var newIdsByOldId = RenameDetector.FindRenames([.. previous.Resources, .. deletedBefore], next.Resources);
 
         // Turn the deleted resources into orphans, and install the new configuration.
         var earlierOrphans = Orphans.ToArray();
@@ -272,24 +272,24 @@ internal abstract class LocalResourceRegistry
                 (Resource: each, KeepsRunning: !IsStoppedOnDeletion(each) || next.Properties.MaintenanceMode))
             .ToArray();
         foreach (var (resource, _) in deleted) _orphans.Add(resource.Definition.Id, resource);
-        ManagementState = CarryOverManagementState(next, renamed);
+        ManagementState = CarryOverManagementState(next, newIdsByOldId);
         BuildIndex(
             next, (member, group, isProbingDisabled) => GetOrCreateResource(member, group, isProbingDisabled, effects));
 
         // Link each deleted resource to its successor: the renamed resource, or else a new one with the same
         // dependents.
-        var created = FindNewResources(previous.Resources.Select(each => each.Id).Concat(renamed.Values));
+        var newResources = FindNewResources(previous.Resources.Select(each => each.Id).Concat(newIdsByOldId.Values));
         foreach (var (resource, keepsRunning) in deleted)
         {
             var dependencies = Dependencies.ForResource(resource.Definition, previous);
-            if (FindRenamedSuccessor(resource, renamed) is { } successor)
+            if (FindRenamedSuccessor(resource, newIdsByOldId) is { } successor)
                 successor.BecomeSuccessorOf(resource, effects);
-            else if (!keepsRunning) FindReplacement(dependencies, created)?.BecomeSuccessorOf(resource);
+            else if (!keepsRunning) FindReplacement(dependencies, newResources)?.BecomeSuccessorOf(resource);
             resource.MarkAsOrphan(dependencies, keepsRunning && resource.Successor is null);
         }
 
-        RelinkOrphans(earlierOrphans, renamed);
-        RememberDeleted(deleted.Select(each => each.Resource.Definition), renamed);
+        RelinkOrphans(earlierOrphans, newIdsByOldId);
+        RememberDeleted(deleted.Select(each => each.Resource.Definition), newIdsByOldId);
         StoreAllDefinitions(effects);
     }
 
@@ -297,12 +297,13 @@ internal abstract class LocalResourceRegistry
     /// Returns the management state for the groups of the next configuration, which must not be installed yet. An
     /// unmanaged resource stays unmanaged, also under a new id.
     /// </summary>
-    private CareChanged CarryOverManagementState(ClusterConfiguration next, SortedDictionary<string, string> renamed)
+    private CareChanged CarryOverManagementState(
+        ClusterConfiguration next, SortedDictionary<string, string> newIdsByOldId)
     {
         var unmanagedIds = new SortedSet<string>(
             from each in Configuration.Resources
             where !ManagementState.IsManaged[_groupIndexes[each.Index]]
-            select renamed.GetValueOrDefault(each.Id, each.Id),
+            select newIdsByOldId.GetValueOrDefault(each.Id, each.Id),
             StringComparer.Ordinal);
         return ManagementState with
         {
@@ -315,17 +316,18 @@ internal abstract class LocalResourceRegistry
     }
 
     /// <summary>Returns the resource under its new id; null if it was not renamed, or is not probed here.</summary>
-    private LocalResource? FindRenamedSuccessor(LocalResource deleted, SortedDictionary<string, string> renamed) =>
-        Find(renamed.GetValueOrDefault(deleted.Definition.Id, "")) is { IsProbingDisabled: false } successor
+    private LocalResource? FindRenamedSuccessor(
+        LocalResource deleted, SortedDictionary<string, string> newIdsByOldId) =>
+        Find(newIdsByOldId.GetValueOrDefault(deleted.Definition.Id, "")) is { IsProbingDisabled: false } successor
             ? successor
             : null;
 
     /// <summary>Updates the successors and dependencies of the orphans after a configuration change.</summary>
-    private void RelinkOrphans(LocalResource[] earlierOrphans, SortedDictionary<string, string> renamed)
+    private void RelinkOrphans(LocalResource[] earlierOrphans, SortedDictionary<string, string> newIdsByOldId)
     {
         // An orphan of an earlier change may only now have been created again under a new id.
         foreach (var orphan in earlierOrphans.Where(each => each is { IsOrphan: true, Successor: null }))
-            FindRenamedSuccessor(orphan, renamed)?.BecomeSuccessorOf(orphan);
+            FindRenamedSuccessor(orphan, newIdsByOldId)?.BecomeSuccessorOf(orphan);
 
         // If A was renamed to B, and B is now renamed to C, then C also becomes the successor of A.
         foreach (var orphan in Orphans)
@@ -334,8 +336,8 @@ internal abstract class LocalResourceRegistry
 
         // The other orphans keep their place in the stop order, under their neighbours' new ids.
         foreach (var orphan in Orphans)
-            if (!renamed.ContainsKey(orphan.Definition.Id))
-                orphan.FollowRenames(renamed);
+            if (!newIdsByOldId.ContainsKey(orphan.Definition.Id))
+                orphan.FollowRenames(newIdsByOldId);
     }
 
     /// <summary>
@@ -356,12 +358,12 @@ internal abstract class LocalResourceRegistry
     /// <summary>
     /// Adds resources to <see cref="_recentlyDeleted"/>, and drops those that exist again under their own or a new id.
     /// </summary>
-    private void RememberDeleted(IEnumerable<Resource> deleted, SortedDictionary<string, string> renamed)
+    private void RememberDeleted(IEnumerable<Resource> deleted, SortedDictionary<string, string> newIdsByOldId)
     {
         foreach (var definition in deleted.Take(MaxRememberedDeletions - _recentlyDeleted.Count))
             _recentlyDeleted[definition.Id] = definition;
         var recreatedIds =
-            _recentlyDeleted.Keys.Where(id => renamed.ContainsKey(id) || Find(id) is not null).ToArray();
+            _recentlyDeleted.Keys.Where(id => newIdsByOldId.ContainsKey(id) || Find(id) is not null).ToArray();
         foreach (var id in recreatedIds) _recentlyDeleted.Remove(id);
         if (_orphans.Count == 0) _recentlyDeleted.Clear();
     }
@@ -373,11 +375,11 @@ internal abstract class LocalResourceRegistry
     /// <summary>
     /// Returns the new resource that shares the most dependents with a deleted one; null if none shares any.
     /// </summary>
-    private LocalResource? FindReplacement(Dependencies deleted, IEnumerable<LocalResource> created)
+    private LocalResource? FindReplacement(Dependencies deleted, IEnumerable<LocalResource> newResources)
     {
         if (deleted.Dependents.Count == 0) return null;
         var candidates =
-            from each in created
+            from each in newResources
             let dependents = Dependencies.ForResource(each.Definition, Configuration).Dependents
             let sharedCount = dependents.Count(deleted.Dependents.Contains)
             where sharedCount > 0
@@ -407,7 +409,8 @@ internal abstract class LocalResourceRegistry
     /// </summary>
     private static bool NeedsStoredDefinition(LocalResource resource) =>
         // Only a gone orphan, and a stopped resource that this node never probes, need no record.
-        resource is not ({ IsOrphan: true, IsGone: true } or { IsProbingDisabled: true, State: ResourceState.Stopped });
+        resource is not ({ IsOrphan: true, IsOldInstanceGone: true }
+            or { IsProbingDisabled: true, State: ResourceState.Stopped });
 
     private DefinitionRecord BuildRecord(LocalResource resource) => DefinitionRecord.FromResource(
         resource.InstanceDefinition,

@@ -17,7 +17,7 @@ internal sealed class LocalTicketTracker(LocalResourceRegistry resources)
 {
     // The numbers of the resources that may be promoted. A failed instance stays in the set until it is seen unpromoted
     // or stopped.
-    private readonly SortedSet<int> _mayBePromoted = [];
+    private readonly SortedSet<int> _possiblyPromotedResources = [];
 
     // By resource number: the value of the resource's Generation when another probe was last scheduled. Generation
     // counts the changes of the resource's state, so at most one probe is scheduled for each change.
@@ -71,7 +71,7 @@ internal sealed class LocalTicketTracker(LocalResourceRegistry resources)
     /// Returns the resources that may still be active, and must give up the role that needs a ticket. Either their
     /// lease has ended, or the daemon is leaving and would leave them running with no process to watch the lease.
     /// </summary>
-    public IEnumerable<(LocalResource Resource, bool IsPromotedOnly)> FindExpired(bool isLeaving)
+    public IEnumerable<(LocalResource Resource, bool IsPromotedOnly)> FindResourcesToStopOrDemote(bool isLeaving)
     {
         foreach (var binding in _bindings)
         {
@@ -93,8 +93,8 @@ internal sealed class LocalTicketTracker(LocalResourceRegistry resources)
             var mayBePromoted = resource.State is ResourceState.Unknown or ResourceState.Promoting
                 or ResourceState.Promoted or ResourceState.Demoting;
             // Any other state, such as Failed, says nothing new about the role, and leaves the set unchanged.
-            if (isKnownUnpromoted) _mayBePromoted.Remove(resource.Number);
-            else if (mayBePromoted) _mayBePromoted.Add(resource.Number);
+            if (isKnownUnpromoted) _possiblyPromotedResources.Remove(resource.Number);
+            else if (mayBePromoted) _possiblyPromotedResources.Add(resource.Number);
         }
 
         ScheduleProbes(effects);
@@ -133,10 +133,10 @@ internal sealed class LocalTicketTracker(LocalResourceRegistry resources)
             // A CallId of zero means that no agent call is in progress.
             if (FindResource(binding) is not { State: ResourceState.Failed, CallId: 0 } resource) continue;
             if (FindLease(binding) is not { State: LeaseState.Draining } || resources.IsManaged(resource)) continue;
-            var isAlreadyScheduled = _reprobeGenerations.GetValueOrDefault(resource.Number) == resource.Generation;
+            var isAlreadyScheduled = _reprobeGenerations.GetValueOrDefault(resource.Number) == resource.StateGeneration;
             if (isAlreadyScheduled) continue;
-            _reprobeGenerations[resource.Number] = resource.Generation;
-            effects.After(Executor.TryAgainPause, new ProbeAgainDue(resource.Number, resource.Generation));
+            _reprobeGenerations[resource.Number] = resource.StateGeneration;
+            effects.After(Executor.TryAgainPause, new ProbeAgainDue(resource.Number, resource.StateGeneration));
         }
     }
 
@@ -153,7 +153,7 @@ internal sealed class LocalTicketTracker(LocalResourceRegistry resources)
     private LocalResource? FindActiveResource(TicketBinding binding)
     {
         if (FindResource(binding) is not { State: not ResourceState.Stopped } resource) return null;
-        var mayNeedTicket = !binding.IsPromotedOnly || _mayBePromoted.Contains(resource.Number);
+        var mayNeedTicket = !binding.IsPromotedOnly || _possiblyPromotedResources.Contains(resource.Number);
         return mayNeedTicket ? resource : null;
     }
 

@@ -14,12 +14,12 @@ internal static class MonitorResultHandler
         var health = resource.Health;
         // The generation grows with each change of the resource's state. If this result leaves it unchanged, the
         // resource goes on as before, so the monitor is scheduled again.
-        var generationBefore = resource.Generation;
+        var generationBefore = resource.StateGeneration;
         var isRunning = AgentVerdict.IsRunning(reply);
         if (isRunning && resource.GetObservedState(reply) != resource.State)
         {
             OnWrongRole(resources, resource, reply, effects);
-            if (resource.Generation == generationBefore) resource.Monitors.ScheduleNextRun(effects);
+            if (resource.StateGeneration == generationBefore) resource.Monitors.ScheduleNextRun(effects);
             return;
         }
 
@@ -39,7 +39,7 @@ internal static class MonitorResultHandler
         if (problem is not null && (exceedsTolerance || isConclusive))
             ApplyMonitorFailure(
                 resources, resource, problem, FailedAction.FromReply(AgentAction.Monitor, reply), ban, effects);
-        if (resource.Generation == generationBefore) resource.Monitors.ScheduleNextRun(effects);
+        if (resource.StateGeneration == generationBefore) resource.Monitors.ScheduleNextRun(effects);
     }
 
     /// <summary>

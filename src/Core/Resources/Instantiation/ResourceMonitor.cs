@@ -131,13 +131,14 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
     private void RunMonitor(LocalResource resource, Effects effects)
     {
         var (interval, timeout, depth, role) = resource.Monitors.DequeueNext();
-        var isStopped = role == MonitorRole.Stopped;
-        Invariant.That(isStopped ? resource.State == ResourceState.Stopped : resource.State.IsRunning());
+        var isMonitorOfStoppedResource = role == MonitorRole.Stopped;
+        Invariant.That(
+            isMonitorOfStoppedResource ? resource.State == ResourceState.Stopped : resource.State.IsRunning());
         // Skip the monitor of a stopped resource if it may be migrating here, the node is leaving, or the node is
         // fenced from its storage. Migration, leaving and unfencing rely on such a resource having no call in progress.
         var mustStayIdle =
             resource.MayHaveUnrecordedMigration || resources.IsLeaving || resources.Storage == StorageAccess.Cut;
-        if (isStopped && mustStayIdle)
+        if (isMonitorOfStoppedResource && mustStayIdle)
         {
             resource.Monitors.ScheduleNextRun(effects);
             return;
@@ -146,7 +147,8 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
         // A stopped resource is monitored with an interval of zero. Agents treat that as a probe, and only in a probe
         // is an absent resource not an error.
         calls.CallAgent(
-            resource, AgentAction.Monitor, isStopped ? TimeSpan.Zero : interval, timeout, effects, depth: depth);
+            resource, AgentAction.Monitor, isMonitorOfStoppedResource ? TimeSpan.Zero : interval, timeout, effects,
+            depth: depth);
         Invariant.That(resource.CallId >= resource.LastChangingCallId);
     }
 
@@ -160,7 +162,7 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
             case StartGraceOver over:
                 resource.Health?.OnGraceOver(over);
                 break;
-            case NoReportDue due when due.Generation == resource.Generation:
+            case NoReportDue due when due.Generation == resource.StateGeneration:
                 // The program's heartbeat (a health report) is due. The check returns true if it has stopped.
                 Invariant.That(resource.Health is not null);
                 var index = resource.Definition.Index;

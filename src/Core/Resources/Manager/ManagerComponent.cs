@@ -88,7 +88,7 @@ internal sealed class ManagerComponent : IComponent
     /// <summary>The problems that the manager knows: first those of this node, then those of its peers.</summary>
     public IEnumerable<Finding> Findings =>
     [
-        .. _localDisk.Shortage is { } shortage ? [shortage] : Array.Empty<Finding>(),
+        .. _localDisk.ShortageWarning is { } shortage ? [shortage] : Array.Empty<Finding>(),
         .. _coordinator.Disks.GetPeerFindings(_view.Self, _view.Members),
         .. _coordinator.Departure.Findings,
         .. _quorumLoss.Findings,
@@ -117,7 +117,7 @@ internal sealed class ManagerComponent : IComponent
                 if (_coordinator.DegradedNodes?.OnConditionLasted(lasted) == true) _coordinator.InvalidatePlan();
                 break;
             case MemberStays or RollCallOver:
-                if (_coordinator.DepartureGrants.Locked.Step(input)) _coordinator.InvalidatePlan();
+                if (_coordinator.DepartureGrants.LockedNodeEvictor.Step(input)) _coordinator.InvalidatePlan();
                 break;
             case ElectorateEstablished or WitnessReached:
                 if (_view.UpdateQuorumForecast(input.Event)) _coordinator.InvalidatePlan();
@@ -132,7 +132,7 @@ internal sealed class ManagerComponent : IComponent
                 _coordinator.Tickets.OnTicketsReleased(closed, effects);
                 break;
             case DateDue due:
-                if (_coordinator.DateRules.OnDue(due, effects)) _coordinator.InvalidatePlan();
+                if (_coordinator.DateRules.OnTimer(due, effects)) _coordinator.InvalidatePlan();
                 break;
             case QuorumDecided decided:
                 OnQuorumDecided(input, decided, effects);
@@ -196,16 +196,17 @@ internal sealed class ManagerComponent : IComponent
                 _clockComparison.Step(input, effects);
                 break;
             case DecisionsLogged logged:
-                _coordinator.OnLogged(logged, effects);
+                _coordinator.OnDecisionsLogged(logged, effects);
                 break;
             case OperatorStateChosen chosen:
                 _decisions.OnStateChosen(input.From, chosen, effects);
                 break;
             case OperatorStateKept kept:
-                if (_decisions.OnStateAcknowledged(input.From, kept)) _coordinator.Requests.ConfirmDurable(effects);
+                if (_decisions.OnStateAcknowledged(input.From, kept))
+                    _coordinator.OperatorCommands.ConfirmDurable(effects);
                 break;
             case ClusterSettledWanted wanted:
-                _coordinator.OnSettledWanted(input.From, wanted, effects);
+                _coordinator.OnSettledRequest(input.From, wanted, effects);
                 break;
             case HistoryWanted:
                 _coordinator.History ??= new ResourceHistory();
@@ -351,7 +352,7 @@ internal sealed class ManagerComponent : IComponent
     /// <summary>Passes a quorum decision, and the new view that it may bring, to the parts that use them.</summary>
     private void ApplyQuorum(Instant now, QuorumDecided decided, Effects effects)
     {
-        var wasQuorate = _view.IsQuorate;
+        var wasQuorate = _view.MayAct;
         var isNewView = _view.Apply(decided);
         if (isNewView)
         {
@@ -362,8 +363,8 @@ internal sealed class ManagerComponent : IComponent
         }
 
         _coordinator.StateCatchUp.OnQuorumDecided(decided, effects);
-        if (_view.IsQuorate) _coordinator.FencingGrace.OnQuorate(effects);
-        if (_view.IsQuorate && !wasQuorate) _coordinator.FencingGrace.AwaitRemoteNodes(now, effects);
+        if (_view.MayAct) _coordinator.FencingGrace.OnQuorate(effects);
+        if (_view.MayAct && !wasQuorate) _coordinator.FencingGrace.AwaitRemoteNodes(now, effects);
         _coordinator.Departure.OnQuorumDecided(effects);
         _quorumLoss.OnQuorumDecided(effects);
         _coordinator.FencingGrace.UpdateGraceExpired();

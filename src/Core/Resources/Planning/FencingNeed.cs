@@ -54,8 +54,8 @@ public static class FencingNeed
         var configuration = situation.Configuration;
         Invariant.That(configuration.AllNodes.Contains(nodes));
         // Ignore tie-breaking by a witness, because a half that has lost a tie fences no node.
-        var withoutTies = situation.Quorum with { MembersReachingWitness = NodeSet.Empty };
-        var mayFenceBack = Authority.WouldManage(nodes, withoutTies, configuration);
+        var quorumWithoutWitness = situation.Quorum with { MembersReachingWitness = NodeSet.Empty };
+        var mayFenceBack = Authority.WouldManage(nodes, quorumWithoutWitness, configuration);
         if (nodes.Overlaps(situation.Members) || !mayFenceBack) return TimeSpan.Zero;
         // The priorities of the groups that run on members, minus those of the groups that do not.
         var priorityBalance = 0L;
@@ -103,10 +103,10 @@ public static class FencingNeed
         for (var group = 0; group < situation.Configuration.Groups.Count; group++)
         {
             if (!situation.IsManaged[group]) continue;
-            var members = situation.Configuration.Groups[group].Members;
-            for (var i = 0; i < members.Count; i++)
+            var resources = situation.Configuration.Groups[group].Members;
+            for (var i = 0; i < resources.Count; i++)
                 // BeyondRepair holds the nodes where the stop has failed, or where a failure demands fencing.
-                membersToFence |= situation.Table.BeyondRepair(members[i].Index) - situation.Maintenance;
+                membersToFence |= situation.Table.BeyondRepair(resources[i].Index) - situation.Maintenance;
         }
 
 
@@ -138,15 +138,15 @@ public static class FencingNeed
     /// </summary>
     private static NodeSet FindMembersRunningWithoutTicket(TicketConstraint ticket, in Situation situation)
     {
-        if (ticket.LossPolicy != TicketConstraint.Fences || !situation.KnowsState) return NodeSet.Empty;
+        if (ticket.LossPolicy != TicketConstraint.Fences || !situation.IsStateCurrent) return NodeSet.Empty;
         if (situation.Tickets.Any(held => held.Id == ticket.Ticket)) return NodeSet.Empty;
         var configuration = situation.Configuration;
         var table = situation.Table;
         var nodes = NodeSet.Empty;
-        foreach (var member in configuration.Groups[configuration.FindGroupWith(ticket.Resource)].Members)
+        foreach (var resource in configuration.Groups[configuration.FindGroupWith(ticket.Resource)].Members)
             nodes |= ticket.Role == Role.Promoted
-                ? table.In(member.Index, ResourceState.Promoted)
-                : table.RunningOn(member.Index);
+                ? table.In(resource.Index, ResourceState.Promoted)
+                : table.RunningOn(resource.Index);
         return nodes - situation.Maintenance;
     }
 

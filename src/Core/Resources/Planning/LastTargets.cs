@@ -20,7 +20,7 @@ internal sealed class LastTargets(int groupCount)
     {
         // IsRegrouping means that the nodes are applying a configuration change, or have just done so.
         if (!situation.IsRegrouping) return false;
-        if (!situation.KnowsState || situation.Table.HasAny(ResourceState.Unknown)) return true;
+        if (!situation.IsStateCurrent || situation.Table.HasAny(ResourceState.Unknown)) return true;
         var missingNodes = situation.Configuration.AllNodes - (situation.Members | situation.KnownOff);
         return !missingNodes.IsEmpty;
     }

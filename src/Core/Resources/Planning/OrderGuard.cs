@@ -96,10 +96,12 @@ internal sealed class OrderGuard(SchedulerModel model)
     {
         foreach (var requirement in model.Orders.GetRequirements(user))
         {
-            var present = NodeSet.Empty;
-            foreach (var provider in requirement.Providers) present |= FindCertainlyActiveNodes(provider, situation);
+            var providerNodes = NodeSet.Empty;
+            foreach (var provider in requirement.Providers)
+                providerNodes |= FindCertainlyActiveNodes(provider, situation);
             // A local requirement needs the provider on the user's own node.
-            if (present.Count < requirement.MinInstances || (requirement.IsLocal && !present.Contains(node)))
+            if (providerNodes.Count < requirement.MinInstances
+                || (requirement.IsLocal && !providerNodes.Contains(node)))
                 return new OrderWait(requirement.Providers[0], NodeSet.Empty);
         }
 
@@ -111,12 +113,12 @@ internal sealed class OrderGuard(SchedulerModel model)
     {
         foreach (var requirement in model.Orders.GetRequirementsOnProvider(provider))
         {
-            var users = NodeSet.Empty;
+            var activeUserNodes = NodeSet.Empty;
             foreach (var other in FindNodesWhereUserMustEnd(requirement, provider, node, situation))
                 if (MayBeActive(requirement.User, other, situation)
                     && !IsStopForbidden(requirement.User, other, situation))
-                    users += other;
-            if (!users.IsEmpty) return new OrderWait(requirement.User, users);
+                    activeUserNodes += other;
+            if (!activeUserNodes.IsEmpty) return new OrderWait(requirement.User, activeUserNodes);
         }
 
         return null;

@@ -82,8 +82,8 @@ internal sealed class OrphanStopPlanner
         if (!_hasDeferredStop || !IsClusterIdle()) return;
         var users =
             _orphansToStop.SelectMany(orphan => OrphanRules.GetConfiguredDependents(orphan, _situation).Reverse());
-        var firstUserSteps = users.Select(GetScheduledDemotionsOrStops).FirstOrDefault(steps => steps.Length > 0);
-        _plan.Actions.AddRange(firstUserSteps ?? []);
+        var stepsOfChosenUser = users.Select(GetScheduledDemotionsOrStops).FirstOrDefault(steps => steps.Length > 0);
+        _plan.Actions.AddRange(stepsOfChosenUser ?? []);
     }
 
     /// <summary>
@@ -167,7 +167,7 @@ internal sealed class OrphanStopPlanner
 
         PlannedAction[] GetScheduledSteps(AgentAction action, ResourceState state)
         {
-            var scheduled = _plan.Scheduled?.GetNodesAwaiting(action, resource) ?? NodeSet.Empty;
+            var scheduled = _plan.Executor?.GetNodesAwaiting(action, resource) ?? NodeSet.Empty;
             var nodes = scheduled & _situation.Table.In(resource, state);
             var steps = nodes.Select(node => new PlannedAction(resource, node, action));
             return [.. steps.Where(step => !MustWaitForOrphan(step))];
@@ -181,12 +181,12 @@ internal sealed class OrphanStopPlanner
     private bool IsStopAwaited(int resource)
     {
         var table = _situation.Table;
-        var outOfTheWayNodes = table.In(resource, ResourceState.Stopped);
+        var endedNodes = table.In(resource, ResourceState.Stopped);
         // A user that needed the orphan only in its promoted role has ended once it is demoted.
         var needsOnlyDemotion = _usersToEnd.Contains(new ResourceRole(resource, IsPromoted: true).Index)
             && !_usersToEnd.Contains(new ResourceRole(resource).Index);
-        if (needsOnlyDemotion) outOfTheWayNodes |= table.In(resource, ResourceState.Started);
-        var hasEndedOnAllMembers = outOfTheWayNodes.Contains(_situation.Members);
+        if (needsOnlyDemotion) endedNodes |= table.In(resource, ResourceState.Started);
+        var hasEndedOnAllMembers = endedNodes.Contains(_situation.Members);
         if (hasEndedOnAllMembers) return false;
         var group = SchedulerModel.GetOrCreate(_situation.Configuration).GroupOf(resource);
         // IsPassing means that the group has no lasting obstacle, so its stop will come.

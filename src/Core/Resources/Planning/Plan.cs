@@ -10,7 +10,7 @@ namespace Ocf.Resources;
 public sealed class Plan(int groups)
 {
     // The executor that Scheduled refers to. Clear keeps it, because its schedule may still be valid for the next plan.
-    private ScheduleExecutor? _lastScheduled;
+    private ScheduleExecutor? _reusableExecutor;
 
     /// <summary>The resource actions that may be ordered now.</summary>
     public List<PlannedAction> Actions { get; } = [];
@@ -41,7 +41,7 @@ public sealed class Plan(int groups)
     /// Computes the schedule, that is, all the steps to the desired placement, and picks this plan's actions from it.
     /// Null while quorum, the members' reports or the cluster state are missing.
     /// </summary>
-    internal ScheduleExecutor? Scheduled { get; private set; }
+    internal ScheduleExecutor? Executor { get; private set; }
 
     internal LostNodes Losses => new(Fence, NotKnownOff, SparedNodes);
 
@@ -49,12 +49,12 @@ public sealed class Plan(int groups)
     /// The explanations of the schedule. Only a plan with a schedule has actions or placement obstacles to explain.
     /// </summary>
     internal ScheduleExplainer Explanations =>
-        Scheduled?.Explanations ?? throw new InvariantViolation("nothing is scheduled");
+        Executor?.Explanations ?? throw new InvariantViolation("nothing is scheduled");
 
     /// <summary>Resets the plan for reuse. A coordinator keeps one plan object for its whole incarnation.</summary>
     public void Clear()
     {
-        Scheduled = null;
+        Executor = null;
         Actions.Clear();
         Fence = NodeSet.Empty;
         NotKnownOff = NodeSet.Empty;
@@ -67,10 +67,10 @@ public sealed class Plan(int groups)
     /// <summary>Fills in the actions, targets and obstacles from a schedule for the situation.</summary>
     internal void Schedule(in Situation situation)
     {
-        Invariant.That(Scheduled is null && Actions.Count == 0);
-        _lastScheduled ??= new ScheduleExecutor(situation, this);
-        Scheduled = _lastScheduled;
-        Scheduled.BeginPlan(situation);
+        Invariant.That(Executor is null && Actions.Count == 0);
+        _reusableExecutor ??= new ScheduleExecutor(situation, this);
+        Executor = _reusableExecutor;
+        Executor.BeginPlan(situation);
     }
 
     /// <summary>Sets the same obstacle for every group.</summary>

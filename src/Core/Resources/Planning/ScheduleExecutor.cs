@@ -67,7 +67,7 @@ internal sealed class ScheduleExecutor
     // Whether some due steps were left out of the plan, because they are beyond the window of their queue.
     private bool _hasBacklog;
 
-    // Whether a report has advanced the schedule since the last call of ConsumeProgress.
+    // Whether a report has advanced the schedule since the last call of ConsumeLongScheduleProgress.
     private bool _hasProgressed;
 
     public ScheduleExecutor(in Situation situation, Plan plan)
@@ -105,7 +105,7 @@ internal sealed class ScheduleExecutor
             _schedule = ClusterSchedule.Create(input);
             _steps.Load(_schedule.Steps);
         }
-        _steps.Reopen(UsesQueues() ? GetQueueNumber : static _ => NotQueued);
+        _steps.MarkAllOpen(UsesQueues() ? GetQueueNumber : static _ => NotQueued);
         MarkUnscheduledActions();
         CountUnprobedCopies();
         RecordTargetNodes();
@@ -154,7 +154,7 @@ internal sealed class ScheduleExecutor
     /// Returns whether a long schedule has advanced since the last call, and resets that flag. Such a schedule runs for
     /// many token periods, and replanning in each would make its cost quadratic in its length.
     /// </summary>
-    public bool ConsumeProgress()
+    public bool ConsumeLongScheduleProgress()
     {
         var hasProgressed = _hasProgressed;
         _hasProgressed = false;
@@ -449,7 +449,7 @@ internal sealed class ScheduleExecutor
 
     /// <summary>Whether the group cannot start or be promoted because the replicated state may be outdated.</summary>
     private bool IsHeldByStaleState(ResourceGroup group) =>
-        _situation.IsStale && _model.GetStalePolicy(_situation).IsHoldingBack(group, _situation);
+        _situation.IsStale && _model.GetStalePolicy(_situation).IsWithholdingStartOrPromotion(group, _situation);
 
     /// <summary>Returns the members on which a failure of the resource demands that <c>on-fail</c> response.</summary>
     private NodeSet GetMembersDemanding(int resource, OnFail demand) =>
@@ -490,7 +490,7 @@ internal sealed class ScheduleExecutor
         if (!blockingNodes.IsEmpty)
             return Obstacle.Of(
                 isFencingEnabled ? ObstacleKind.WaitsForFencing : ObstacleKind.WaitsForUnseen, blockingNodes);
-        if (FindLastingWait(resource) is { } wait) return FindObstacle(wait);
+        if (FindWaitForIdleResource(resource) is { } wait) return FindObstacle(wait);
         var changing = GetBusyNodes(resource) | _steps.GetNodesWithOpenSteps(resource)
             | _situation.GetReloadingNodes(_model.GroupOf(resource), resource);
         return changing.IsEmpty
@@ -501,23 +501,24 @@ internal sealed class ScheduleExecutor
     /// <summary>Returns the lost nodes that a step of the resource waits for, directly or via a prerequisite.</summary>
     private NodeSet GetBlockingLostNodes(int resource)
     {
-        var own = _stepGuard.GetBlockingLostNodes(resource);
-        var related = _stepGuard.GetRelatedBlockingLostNodes(resource);
-        if (!own.IsEmpty || related.IsEmpty || !GetBusyNodes(resource).IsEmpty) return own;
+        var ownBlockingNodes = _stepGuard.GetBlockingLostNodes(resource);
+        var relatedBlockingNodes = _stepGuard.GetRelatedBlockingLostNodes(resource);
+        if (!ownBlockingNodes.IsEmpty || relatedBlockingNodes.IsEmpty || !GetBusyNodes(resource).IsEmpty)
+            return ownBlockingNodes;
         // Lost nodes hold back only a related resource. They count for this one too if an order makes its start or
         // promotion wait for a resource on which nothing is under way.
         foreach (var action in (ReadOnlySpan<AgentAction>)[AgentAction.Start, AgentAction.Promote])
             foreach (var node in GetNodesAwaiting(action, resource))
                 if (_stepGuard.Orders.FindWait(new PlannedAction(resource, node, action), _situation) is { } wait
                     && GetBusyNodes(wait.Other.Resource).IsEmpty)
-                    return related;
+                    return relatedBlockingNodes;
         return NodeSet.Empty;
     }
 
     /// <summary>
     /// Finds an order that makes a planned step wait for another resource, for which nothing is planned or under way.
     /// </summary>
-    private OrderWait? FindLastingWait(int resource)
+    private OrderWait? FindWaitForIdleResource(int resource)
     {
         foreach (var action in (ReadOnlySpan<AgentAction>)
             [AgentAction.Demote, AgentAction.Stop, AgentAction.Start, AgentAction.Promote])

@@ -50,10 +50,11 @@ internal sealed class ScheduleExplainer(ClusterSchedule schedule, ResourceTable 
     {
         // The nodes from which only a colocation bans the group. If the group must run beside a promoted instance, then
         // a low promotion score on these nodes is the real reason.
-        var otherwiseFree =
+        var nodesBannedByColocation =
             Cluster.AllNodes.Where(node => schedule.GetBanReason(group, node).Kind == ReasonKind.Colocation);
         var scores =
-            FindFollowedPromotedRoles(group).SelectMany(primary => ExplainLowerPromotionScores(primary, otherwiseFree));
+            FindFollowedPromotedRoles(group)
+                .SelectMany(primary => ExplainLowerPromotionScores(primary, nodesBannedByColocation));
         var clauses = ExplainBans(group, Cluster.AllNodes).Concat(scores);
         return $"no node may run it: {string.Join("; ", clauses)}".TrimEnd(':', ' ');
     }

@@ -172,15 +172,15 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
     {
         Invariant.That(action is AgentAction.Start or AgentAction.Stop);
         var group = model.GroupOf(resource);
-        var members = group.Members;
-        for (var i = 0; i < members.Count; i++)
+        var groupResources = group.Members;
+        for (var i = 0; i < groupResources.Count; i++)
         {
             var satisfiesSingleNodeRule =
-                group.CloneOptions is not null || (GetPossiblyActiveNodes(members[i].Index) - node).IsEmpty;
+                group.CloneOptions is not null || (GetPossiblyActiveNodes(groupResources[i].Index) - node).IsEmpty;
             if (action == AgentAction.Start && !satisfiesSingleNodeRule) return false;
-            var state = situation.Table[node, members[i].Index].State;
-            if (members[i].Index > resource && state != ResourceState.Stopped) return false;
-            if (members[i].Index < resource && action == AgentAction.Start && !state.IsRunning()) return false;
+            var state = situation.Table[node, groupResources[i].Index].State;
+            if (groupResources[i].Index > resource && state != ResourceState.Stopped) return false;
+            if (groupResources[i].Index < resource && action == AgentAction.Start && !state.IsRunning()) return false;
         }
 
         return true;
@@ -201,10 +201,11 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
     private bool WaitsForSiblingStart(ResourceGroup group, NodeId node)
     {
         if (group.CloneOptions is not { IsOrdered: true }) return false;
-        foreach (var member in group.Members)
+        foreach (var groupResource in group.Members)
             foreach (var other in situation.Members - node)
-                if (situation.UnderWay(member.Index, other) == AgentAction.Start
-                    || _admittedNodes?[GetAdmittedIndex(member.Index, isPromotion: false)].Contains(other) == true)
+                if (situation.UnderWay(groupResource.Index, other) == AgentAction.Start
+                    || _admittedNodes?[GetAdmittedIndex(groupResource.Index, isPromotion: false)]
+                        .Contains(other) == true)
                     return true;
         return false;
     }
@@ -295,9 +296,9 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
         foreach (var other in group.SiblingsIn(situation.Configuration.Groups).Where(each => each != group))
         {
             var promotedNodes = NodeSet.Empty;
-            foreach (var member in other.Members)
-                promotedNodes |= GetPossiblyPromotedNodes(member.Index)
-                    | admitted[GetAdmittedIndex(member.Index, isPromotion: true)];
+            foreach (var groupResource in other.Members)
+                promotedNodes |= GetPossiblyPromotedNodes(groupResource.Index)
+                    | admitted[GetAdmittedIndex(groupResource.Index, isPromotion: true)];
             var lostHosts = plan.NotKnownOff & GetPossibleHosts(other.Members[0].Index);
             lost |= lostHosts;
             if (!promotedNodes.IsEmpty) promotedOnMembers++;
@@ -350,9 +351,9 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
         var table = situation.Table;
         Invariant.That(situation.Configuration.Resources[resource].IsPromotable);
         var unpromoted = table.In(resource, ResourceState.Started);
-        foreach (var member in model.GroupOf(resource).Members)
-            if (member.Index > resource)
-                unpromoted -= table.In(member.Index, ResourceState.StopFailed);
+        foreach (var groupResource in model.GroupOf(resource).Members)
+            if (groupResource.Index > resource)
+                unpromoted -= table.In(groupResource.Index, ResourceState.StopFailed);
         var notPromoted = table.In(resource, ResourceState.Stopped)
             | table.In(resource, ResourceState.Starting)
             | unpromoted;

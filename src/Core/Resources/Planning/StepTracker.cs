@@ -26,7 +26,8 @@ internal sealed class StepTracker(SchedulerModel model)
     private const int UnlimitedQueue = 0;
 
     // By action and resource: the nodes on which that step is still open.
-    private readonly NodeSet[,] _open = new NodeSet[(int)AgentAction.Expect + 1, model.ComponentByResource.Length];
+    private readonly NodeSet[,] _nodesWithOpenStep =
+        new NodeSet[(int)AgentAction.Expect + 1, model.ComponentByResource.Length];
 
     // By resource: the index of its last step, or -1. Each step links to the previous one of that resource.
     private readonly int[] _lastStepOfResource = new int[model.ComponentByResource.Length];
@@ -38,7 +39,7 @@ internal sealed class StepTracker(SchedulerModel model)
     private readonly List<int> _readyBuffer = [];
 
     // The finished steps whose successors have yet to be released.
-    private readonly Stack<int> _finished = new();
+    private readonly Stack<int> _finishedSteps = new();
     private Step[] _steps = [];
     private int _openCount;
     private int _openStopCount;
@@ -46,7 +47,7 @@ internal sealed class StepTracker(SchedulerModel model)
     /// <summary>Whether a stop or demotion is still open.</summary>
     public bool HasOpenStops => _openStopCount > 0;
 
-    /// <summary>Loads the steps of a new schedule. Call <see cref="Reopen"/> to begin with them.</summary>
+    /// <summary>Loads the steps of a new schedule. Call <see cref="MarkAllOpen"/> to begin with them.</summary>
     public void Load(ScheduledStep[] steps)
     {
         _steps = Array.ConvertAll(steps, each => new Step(each.Resource, each.Node, each.Action, each.After));
@@ -72,9 +73,9 @@ internal sealed class StepTracker(SchedulerModel model)
     /// Returns a step's queue number. Steps share a queue if the same concurrency limit, and nothing else, can hold
     /// them back. Other steps get <see cref="UnlimitedQueue"/>.
     /// </param>
-    public void Reopen(Func<PlannedAction, int> getQueue)
+    public void MarkAllOpen(Func<PlannedAction, int> getQueue)
     {
-        Array.Clear(_open);
+        Array.Clear(_nodesWithOpenStep);
         _queues.ForEach(queue => queue.Clear());
         _openCount = 0;
         _openStopCount = 0;
@@ -88,7 +89,7 @@ internal sealed class StepTracker(SchedulerModel model)
             while (_queues.Count <= step.Queue) _queues.Add([]);
             // The same action for the same resource and node is counted once.
             if (isPseudoAction || IsOpen(step)) continue;
-            _open[(int)step.Action, step.Resource] += step.Node;
+            _nodesWithOpenStep[(int)step.Action, step.Resource] += step.Node;
             UpdateCounts(step.Action, delta: 1);
         }
 
@@ -102,15 +103,16 @@ internal sealed class StepTracker(SchedulerModel model)
     public bool IsDone => _openCount == 0;
 
     public bool HasOpenStep(AgentAction action, int resource, NodeId node) =>
-        _open[(int)action, resource].Contains(node);
+        _nodesWithOpenStep[(int)action, resource].Contains(node);
 
-    public NodeSet GetNodesAwaiting(AgentAction action, int resource) => _open[(int)action, resource];
+    public NodeSet GetNodesAwaiting(AgentAction action, int resource) => _nodesWithOpenStep[(int)action, resource];
 
     /// <summary>Returns the nodes on which a step for the resource, including a probe, is still open.</summary>
     public NodeSet GetNodesWithOpenSteps(int resource)
     {
         var nodes = NodeSet.Empty;
-        for (var action = 0; action < _open.GetLength(0); action++) nodes |= _open[action, resource];
+        for (var action = 0; action < _nodesWithOpenStep.GetLength(0); action++)
+            nodes |= _nodesWithOpenStep[action, resource];
         return nodes;
     }
 
@@ -129,7 +131,7 @@ internal sealed class StepTracker(SchedulerModel model)
         if (after.State.IsChanging()) return true;
 
         // The action has succeeded. Close its step, and release the steps that waited for it.
-        _open[(int)action, resource] -= node;
+        _nodesWithOpenStep[(int)action, resource] -= node;
         UpdateCounts(action, delta: -1);
         for (var i = _lastStepOfResource[resource]; i >= 0; i = _steps[i].PreviousOfResource)
         {
@@ -137,7 +139,7 @@ internal sealed class StepTracker(SchedulerModel model)
                 _steps[i].Action == action && _steps[i].Node == node && _steps[i].PendingPredecessors == 0;
             if (!isMatchingReadyStep) continue;
             if (_steps[i].Queue > NoQueue) _queues[_steps[i].Queue].Remove(i);
-            _finished.Push(i);
+            _finishedSteps.Push(i);
         }
 
         ReleaseSuccessors();
@@ -151,18 +153,18 @@ internal sealed class StepTracker(SchedulerModel model)
     /// <returns>Whether any ready steps were left out.</returns>
     public bool AddReadySteps(List<PlannedAction> actions, long window)
     {
-        var hasMore = false;
+        var hasOmittedSteps = false;
         _readyBuffer.Clear();
         for (var queue = 0; queue < _queues.Count; queue++)
         {
             for (var i = 0; i < _queues[queue].Count && (queue == UnlimitedQueue || i < window); i++)
                 _readyBuffer.Add(_queues[queue][i]);
-            hasMore |= queue != UnlimitedQueue && _queues[queue].Count > window;
+            hasOmittedSteps |= queue != UnlimitedQueue && _queues[queue].Count > window;
         }
 
         _readyBuffer.Sort();
         foreach (var index in _readyBuffer) actions.Add(_steps[index].Planned);
-        return hasMore;
+        return hasOmittedSteps;
     }
 
     /// <summary>Returns the resource's ready steps that wait in a queue with a window.</summary>
@@ -176,10 +178,10 @@ internal sealed class StepTracker(SchedulerModel model)
     /// <summary>
     /// Finds each start or promotion that is already under way, although this schedule has other open steps before it.
     /// Such an action stems from an earlier schedule (scenario a-resource-fails-while-its-dependent-starts). The
-    /// resource's component is then marked in <paramref name="isMarkedByRoot"/>. A component is a set of resources that
-    /// groups and constraints connect, and is identified by its lowest resource index.
+    /// resource's component is then marked in <paramref name="isMarkedByComponent"/>. A component is a set of resources
+    /// that groups and constraints connect, and is identified by its lowest resource index.
     /// </summary>
-    public void MarkPrematureActions(in Situation situation, bool[] isMarkedByRoot)
+    public void MarkPrematureActions(in Situation situation, bool[] isMarkedByComponent)
     {
         foreach (ref var step in _steps.AsSpan())
         {
@@ -196,7 +198,7 @@ internal sealed class StepTracker(SchedulerModel model)
             var isPremature = step is { HasOpenPredecessor: true, Action: AgentAction.Start or AgentAction.Promote }
                 && IsOpen(step)
                 && situation.UnderWay(step.Resource, step.Node) == step.Action;
-            if (isPremature) isMarkedByRoot[model.ComponentByResource[step.Resource]] = true;
+            if (isPremature) isMarkedByComponent[model.ComponentByResource[step.Resource]] = true;
         }
     }
 
@@ -207,7 +209,7 @@ internal sealed class StepTracker(SchedulerModel model)
     {
         if (!IsOpen(_steps[index]))
         {
-            _finished.Push(index);
+            _finishedSteps.Push(index);
         }
         else if (_steps[index].Queue > NoQueue)
         {
@@ -219,7 +221,7 @@ internal sealed class StepTracker(SchedulerModel model)
 
     private void ReleaseSuccessors()
     {
-        while (_finished.TryPop(out var index))
+        while (_finishedSteps.TryPop(out var index))
             foreach (var successor in _steps[index].Successors ?? [])
             {
                 _steps[successor].PendingPredecessors--;

@@ -72,7 +72,7 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
     /// The nodes that have reported being idle in the current term. They will start nothing under an earlier lease.
     /// </summary>
     public NodeSet NodesIdleInCurrentTerm => _idleTermByNode
-        .Where(each => each.Value == Client.Term)
+        .Where(each => each.Value == Client.MajorityTerm)
         .Aggregate(NodeSet.Empty, (nodes, each) => nodes + new NodeId((byte)each.Key));
 
     public IEnumerable<Finding> Findings
@@ -181,14 +181,15 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
         // the holder. If that is an earlier term at each arbiter that names the holder, a later command or a handover
         // has superseded the holder's lease.
         var isHolderSuperseded = holder != ""
-            && Client.Answers.Where(each => each.Holder == holder).All(each => each.HeldIn.Precedes(Client.Term));
+            && Client.Answers.Where(each => each.Holder == holder)
+                .All(each => each.HeldIn.Precedes(Client.MajorityTerm));
         if (isHolderSuperseded)
             return new(
                 Id, TicketStatus.Releasing, holder,
                 $"{holder} keeps it until its resources have stopped, or it expires");
         if (Client.IsHeldElsewhere) return new(Id, TicketStatus.Elsewhere, holder, $"{holder} holds it");
         if (Client.IsHeldUnderSameName) return new(Id, TicketStatus.Elsewhere, holder, $"it is {SameNameConflictText}");
-        if (!Client.Term.IsGrant)
+        if (!Client.MajorityTerm.IsGrant)
             return new(Id, TicketStatus.Revoked, Holder: "", "no site takes it until it is granted");
 
         // The ticket is granted, but vacant. An arbiter to which the ticket is new grants no lease for a while (its

@@ -29,8 +29,8 @@ internal sealed class TicketChange(string site, TicketClient client, ChangeTicke
         // The second round has ended: see whether a majority has stored the proposed term.
         if (_proposedTerm is { } proposed)
         {
-            if (client.Term == proposed) return new(OperatorOutcome.Done, Why: "");
-            if (proposed.Precedes(client.Term))
+            if (client.MajorityTerm == proposed) return new(OperatorOutcome.Done, Why: "");
+            if (proposed.Precedes(client.MajorityTerm))
                 return Refuse("another command has overtaken it; see 'ocf ticket list'");
             return new(OperatorOutcome.Unknown, "too few arbiters have confirmed it; it may still take effect");
         }
@@ -39,7 +39,7 @@ internal sealed class TicketChange(string site, TicketClient client, ChangeTicke
         if (_hasStartedFirstRound)
         {
             if (CheckFirstRound() is { } answer) return answer;
-            _proposedTerm = client.Propose(request.IsGrant);
+            _proposedTerm = client.ProposeTerm(request.IsGrant);
         }
 
         // Start a round: the first on the first call, and otherwise the second.
@@ -63,8 +63,8 @@ internal sealed class TicketChange(string site, TicketClient client, ChangeTicke
         var currentHolder = client.Answers.Any(each => each.Holder == client.Holder && each.HeldIn == client.NewestTerm)
             ? client.Holder
             : "";
-        var isInRequestedState = request.IsGrant ? currentHolder == site : !client.Term.IsGrant;
-        var hasMajorityNewestTerm = client.Term == client.NewestTerm;
+        var isInRequestedState = request.IsGrant ? currentHolder == site : !client.MajorityTerm.IsGrant;
+        var hasMajorityNewestTerm = client.MajorityTerm == client.NewestTerm;
         if (hasMajorityNewestTerm && isInRequestedState)
             return new OrderAnswered(OperatorOutcome.Done, Why: "", WasSoAlready: true);
 

@@ -99,7 +99,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     /// <summary>
     /// The greatest term that a majority of the arbiters has. No lease of an earlier term can be acquired.
     /// </summary>
-    public TicketTerm Term { get; private set; } = TicketTerm.None;
+    public TicketTerm MajorityTerm { get; private set; } = TicketTerm.None;
 
     /// <summary>The term of the site's latest lease, and when that lease expires.</summary>
     public (TicketTerm Term, Instant Until) Lease { get; private set; } = (TicketTerm.None, default);
@@ -150,13 +150,13 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     public LeaseState GetLeaseStateAt(Instant now)
     {
         if (now >= Lease.Until) return LeaseState.None;
-        return Lease.Term == Term ? LeaseState.Held : LeaseState.Draining;
+        return Lease.Term == MajorityTerm ? LeaseState.Held : LeaseState.Draining;
     }
 
     /// <summary>
     /// Begins a new term for an operator's grant or revocation. The next round sends it to the arbiters.
     /// </summary>
-    public TicketTerm Propose(bool isGrant)
+    public TicketTerm ProposeTerm(bool isGrant)
     {
         NewestTerm = NewestTerm.NextForCommand(isGrant ? site : "");
         return NewestTerm;
@@ -190,7 +190,8 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
 
     /// <summary>Returns this node's term and remaining lease, to be sent to the other nodes of the site.</summary>
     public SharedTicket CreateReport(Instant now, bool isIdle, bool inherits) => new(
-        Ticket.Id, Term, Lease.Term, now < Lease.Until ? Lease.Until - now : TimeSpan.Zero, isIdle, Lessees.Current,
+        Ticket.Id, MajorityTerm, Lease.Term, now < Lease.Until ? Lease.Until - now : TimeSpan.Zero, isIdle,
+        Lessees.Current,
         inherits);
 
     /// <summary>
@@ -200,7 +201,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     /// </summary>
     public void ApplyPeerReport(SharedTicket report, Instant? askedAt)
     {
-        Term = Term.MaxWith(report.Term);
+        MajorityTerm = MajorityTerm.MaxWith(report.Term);
         NewestTerm = NewestTerm.MaxWith(report.Term);
         Lessees.Remember(report.Lessee);
         if (askedAt is { } start && report.Remaining > TimeSpan.Zero)
@@ -248,7 +249,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         // An arbiter counts this lessee as silent after one and a half poll intervals without a request.
         var maxSilence = new TimeSpan(Ticket.PollInterval.Ticks * 3 / 2);
         // A draining lease is renewed in its own, older term.
-        var requestTerm = action == TicketAction.Renew ? Lease.Term : Term;
+        var requestTerm = action == TicketAction.Renew ? Lease.Term : MajorityTerm;
         return new TicketRequest(
             Ticket.Id, [.. Ticket.Sites.Order(StringComparer.Ordinal)], Ticket.Arbiters.Count, Ticket.ReservationTime,
             NewestTerm, action, requestTerm, Lessees.Current, stance, maxSilence, Lessees.Predecessor, Shortfall);
@@ -265,7 +266,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
             round.Answers.Add(answer);
             NewestTerm = NewestTerm.MaxWith(answer.Term);
             if (round.Answers.Count(each => each.Term == answer.Term) >= Ticket.Majority)
-                Term = Term.MaxWith(answer.Term);
+                MajorityTerm = MajorityTerm.MaxWith(answer.Term);
             if (round.Answers.Count(each => each.IsLeased) >= Ticket.Majority && now < round.Deadline)
                 ExtendLease(round.Request.Term, round.LeaseEnd, round.Request.Lessee);
         }
@@ -291,7 +292,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         if (IsHeldElsewhere && Lease.Until == round.PreviousLeaseEnd) Lease = (Lease.Term, default);
         // The lease is over, and a majority no longer has a reservation for this site.
         if (now >= Lease.Until && IsMajority(each => each.Holder != site)) _ownsUnnamedReservation = false;
-        _consecutiveVacantRounds = IsMajority(each => MayAcquire(each) && each.Term == Term)
+        _consecutiveVacantRounds = IsMajority(each => MayAcquire(each) && each.Term == MajorityTerm)
             ? Math.Min(_consecutiveVacantRounds + 1, MaxVacantRounds)
             : 0;
     }
@@ -345,13 +346,13 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         var renewOrQuery = isRenewalDue ? TicketAction.Renew : TicketAction.Query;
         if (state == LeaseState.Held) return renewOrQuery;
         // The holder goes first, then the site that the term names, then the others in their configured order.
-        var sitesInTurn = Ticket.Sites.OrderBy(each => each != Term.Site);
+        var sitesInTurn = Ticket.Sites.OrderBy(each => each != MajorityTerm.Site);
         var rank = Holder == site ? 0 : sitesInTurn.ToList().IndexOf(site);
-        if (Term.IsGrant && _consecutiveVacantRounds > RoundsPerRank * rank && ShouldAcquire())
+        if (MajorityTerm.IsGrant && _consecutiveVacantRounds > RoundsPerRank * rank && ShouldAcquire())
             return TicketAction.Acquire;
         // Release as long as any arbiter still has a reservation that this cluster made (HeldIn) in an earlier term.
         if (duty == TicketDuty.Release
-            && Answers.Any(each => IsReservedForThisCluster(each) && each.HeldIn.Precedes(Term)))
+            && Answers.Any(each => IsReservedForThisCluster(each) && each.HeldIn.Precedes(MajorityTerm)))
             return TicketAction.Release;
         return state == LeaseState.Draining && duty == TicketDuty.Keep ? renewOrQuery : TicketAction.Query;
     }
@@ -363,12 +364,13 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     private bool ShouldAcquire()
     {
         if (IsInheriting) return true;
-        var isGrantedHere = Term.Site == site && !Term.IsHandover;
+        var isGrantedHere = MajorityTerm.Site == site && !MajorityTerm.IsHandover;
         // An operator's grant overrides the checks below only until the ticket has been held once in its term.
-        if (isGrantedHere && !IsMajority(each => each.HeldIn == Term)) return true;
+        if (isGrantedHere && !IsMajority(each => each.HeldIn == MajorityTerm)) return true;
         if (Shortfall >= TicketUse.Unusable || BetterSite is not null) return false;
         // Leave the ticket to the target of a handover if that site is as good as this one.
-        var isHandedToEqualSite = Term.IsHandover && Candidates.Contains(new CandidateSite(Term.Site, Shortfall));
+        var isHandedToEqualSite =
+            MajorityTerm.IsHandover && Candidates.Contains(new CandidateSite(MajorityTerm.Site, Shortfall));
         return !isHandedToEqualSite;
     }
 

@@ -39,7 +39,7 @@ internal sealed class TicketHandover(string site, TicketClient client)
     private static readonly TimeSpan StableServiceTime = TimeSpan.FromMinutes(10);
 
     // How well this site can run the ticket's resources, as last reported.
-    private TicketUse _lastUse = new(client.Ticket.Id, Shortfall: 0);
+    private TicketUse _lastUsability = new(client.Ticket.Id, Shortfall: 0);
 
     // The last term in which the service has run at this site for long enough to end a streak.
     private TicketTerm _stableServiceTerm = TicketTerm.None;
@@ -52,10 +52,10 @@ internal sealed class TicketHandover(string site, TicketClient client)
     private (Instant First, Instant Last)? _betterSiteSeen;
 
     /// <summary>Whether this term is part of a streak, and the service has run long enough in it to end that.</summary>
-    public bool HasServedStably => _stableServiceTerm == client.Term && client.Term.Streak > 0;
+    public bool HasServedStably => _stableServiceTerm == client.MajorityTerm && client.MajorityTerm.Streak > 0;
 
     /// <summary>The number of handovers in a row that have not led to a lasting service.</summary>
-    private int Streak => HasServedStably ? 0 : client.Term.Streak;
+    private int Streak => HasServedStably ? 0 : client.MajorityTerm.Streak;
 
     /// <summary>Returns a warning for the operator if this site cannot run the service; otherwise null.</summary>
     public Finding? GetFindingAt(Instant now)
@@ -64,13 +64,13 @@ internal sealed class TicketHandover(string site, TicketClient client)
         var state = client.GetLeaseStateAt(now);
         // Warn if the ticket is granted, and this site, which has no lease, could run none of the service.
         // Missing is the id of a resource that cannot run here, or empty if none is known.
-        var isSiteUnusable = _lastUse is { Shortfall: TicketUse.Unusable, Missing: not "" };
-        if (state == LeaseState.None && client.Term.IsGrant && isSiteUnusable)
-            return NotUsableFinding.About(id, _lastUse.Missing);
+        var isSiteUnusable = _lastUsability is { Shortfall: TicketUse.Unusable, Missing: not "" };
+        if (state == LeaseState.None && client.MajorityTerm.IsGrant && isSiteUnusable)
+            return NotUsableFinding.About(id, _lastUsability.Missing);
 
         // Warn if this site holds the ticket, but would hand it over to a better site.
-        if (state != LeaseState.Held || !_lastUse.MayMove) return null;
-        return HeldButUnusableFinding.About(id, _lastUse.Missing, DescribeOutlook());
+        if (state != LeaseState.Held || !_lastUsability.MayMove) return null;
+        return HeldButUnusableFinding.About(id, _lastUsability.Missing, DescribeOutlook());
     }
 
     private string DescribeOutlook()
@@ -93,19 +93,19 @@ internal sealed class TicketHandover(string site, TicketClient client)
     /// <paramref name="mayAct"/> says whether this node coordinates a view with quorum whose nodes all support
     /// handovers.
     /// </summary>
-    public void Advance(Instant now, TicketUse use, bool mayAct)
+    public void Advance(Instant now, TicketUse usability, bool mayAct)
     {
-        _lastUse = use;
-        client.Shortfall = use.Shortfall;
+        _lastUsability = usability;
+        client.Shortfall = usability.Shortfall;
         var isHeld = client.GetLeaseStateAt(now) == LeaseState.Held;
-        if (isHeld && use.IsServing) _servingSince ??= now;
+        if (isHeld && usability.IsServing) _servingSince ??= now;
         else _servingSince = null;
-        if (_servingSince is { } since && now - since >= StableServiceTime) _stableServiceTerm = client.Term;
+        if (_servingSince is { } since && now - since >= StableServiceTime) _stableServiceTerm = client.MajorityTerm;
 
         // Forget the better site if this site has no lease or runs the service, or if none was seen for a while.
         var isSightingOutdated = _betterSiteSeen is { } seen && now - seen.Last > client.Ticket.Expire;
-        if (!isHeld || use.IsServing || isSightingOutdated) _betterSiteSeen = null;
-        var mayHandOver = isHeld && mayAct && use.MayMove && Streak < MaxStreak;
+        if (!isHeld || usability.IsServing || isSightingOutdated) _betterSiteSeen = null;
+        var mayHandOver = isHeld && mayAct && usability.MayMove && Streak < MaxStreak;
         if (!mayHandOver || client.BetterSite is not { } successor) return;
 
         // A short standby, or the election of a primary, is not worth a change of sites.
@@ -125,20 +125,20 @@ internal sealed class TicketHandover(string site, TicketClient client)
     /// <returns>
     /// True if the shutdown may proceed, because the handover is complete or is not possible. False to keep waiting.
     /// </returns>
-    public bool TryHandOverForShutdown(Instant now, bool mayBeRestart, bool mayRelease)
+    public bool AdvanceShutdown(Instant now, bool mayBeRestart, bool mayRelease)
     {
         client.Shortfall = TicketUse.Unusable;
         var state = client.GetLeaseStateAt(now);
         // There is nothing to wait for without a lease, if it may not be released, or if the arbiters do not answer.
         if (state == LeaseState.None || !mayRelease || client.Answers.Count < client.Ticket.Majority) return true;
         // The handover has begun. It is complete once this node has released the lease, or the ticket is free.
-        if (state == LeaseState.Draining) return client.ReleasedTerm == client.Term || client.Holder == "";
+        if (state == LeaseState.Draining) return client.ReleasedTerm == client.MajorityTerm || client.Holder == "";
         // A site that may only be restarting hands the ticket over to itself. The arbiters then delay the release, so
         // that the restarted daemon can take the ticket back.
         if (client.BetterSite is { } successor) client.HandOver(mayBeRestart ? site : successor, Streak);
 
         // Keep waiting while a new term is only proposed, and no majority of the arbiters has confirmed it.
-        var hasUnconfirmedTerm = client.NewestTerm != client.Term;
+        var hasUnconfirmedTerm = client.NewestTerm != client.MajorityTerm;
         return !hasUnconfirmedTerm;
     }
 }

@@ -114,7 +114,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     private IEnumerable<Finding> DrainingFindings =>
         from each in _tickets
         where each.Client.GetLeaseStateAt(_now) == LeaseState.Draining && GetDuty(each) == TicketDuty.Keep
-        from node in GetUndrainedNodes(each).Select(cluster.NameOf)
+        from node in GetPossiblyActiveNodes(each).Select(cluster.NameOf)
         select DrainingFinding.About(each.Id, node);
 
     private IEnumerable<Finding> SameNameFindings =>
@@ -320,9 +320,9 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     private void OnTicketsShared(NodeId from, TicketsShared shared, Effects effects)
     {
         // The echo is this node's own send time, which the peer returns. The peer measured its lease after that time.
-        Instant? askedAt = shared.Echo is { } echo ? new Instant(echo) : null;
+        Instant? echoedSendTime = shared.Echo is { } echo ? new Instant(echo) : null;
         // A view has one incarnation of this node, and so one clock. An echo from the future is therefore invalid.
-        if (askedAt > _now || askedAt?.Ticks < 0)
+        if (echoedSendTime > _now || echoedSendTime?.Ticks < 0)
         {
             effects.ReportInvalid(from, shared);
             return;
@@ -334,17 +334,17 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
             // A member that was suspended may report an old lease after another site has got the ticket. The
             // coordinator then ignores the lease, by passing no time from which to count it.
             var ignoresLease = IsCoordinator && ticket.Client.IsHeldElsewhere;
-            ticket.OnPeerReport(from, each, ignoresLease ? null : askedAt);
+            ticket.OnPeerReport(from, each, ignoresLease ? null : echoedSendTime);
         }
 
-        if (askedAt is not null)
+        if (echoedSendTime is not null)
         {
             _peersAnsweredInView += from;
             _peersAnsweredInExchange += from;
         }
         // Only an opening has no echo. The answer to an opening is the second message, and the answer to that is last.
         if (!shared.IsLast)
-            effects.Send(from, CreateSharedMessage(shared.View, shared.SentAt, isLast: askedAt is not null));
+            effects.Send(from, CreateSharedMessage(shared.View, shared.SentAt, isLast: echoedSendTime is not null));
     }
 
     private TicketsShared CreateSharedMessage(ViewId view, long? echo, bool isLast) => new(
@@ -398,7 +398,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
         // Only the coordinator announces a changed lease, and unreachable arbiters matter only if there are relays.
         // Term identifies the ticket's latest grant or revocation.
         var state = _tickets.Select(each => (
-            each.Client.Term,
+            each.Client.MajorityTerm,
             Until: IsCoordinator ? each.Client.Lease.Until : default,
             IsIdle: _idleTicketIds.Contains(each.Id),
             Lessee: each.Client.Lessees.Current,
@@ -452,10 +452,10 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
             && closingTicketIds.Contains(ticket.Id))
         {
             var absent = cluster.AllNodes - view.Nodes;
-            var mayRelease = !GetUndrainedNodes(ticket).Overlaps(absent) && !MayAnyHaveLeaseWhileOff(absent);
+            var mayRelease = !GetPossiblyActiveNodes(ticket).Overlaps(absent) && !MayAnyHaveLeaseWhileOff(absent);
             var hasWaitedLongEnough = _now - shutdownStart >= ticket.Client.Ticket.AcquireAfter;
             var mayBeRestart = cluster.MemberNodes.Count == 1;
-            return hasWaitedLongEnough || ticket.Handover.TryHandOverForShutdown(_now, mayBeRestart, mayRelease);
+            return hasWaitedLongEnough || ticket.Handover.AdvanceShutdown(_now, mayBeRestart, mayRelease);
         }
 
         // A ticket that the resource manager's report leaves out is unusable. Without any report, the ticket counts as
@@ -487,11 +487,11 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
 
         // Keep renewing while a node that may run the resources is sure to stop them, because it is in the view or will
         // be fenced. Detached nodes are not fenced. If no such stop can be expected, the lease has to expire.
-        var undrained = GetUndrainedNodes(ticket);
+        var possiblyActive = GetPossiblyActiveNodes(ticket);
         var willBeFenced = cluster.Properties is { FencingEnabled: true, StartupFencing: true }
-            && !_detached.Contains(undrained);
-        if (undrained.Overlaps(view.Nodes) || willBeFenced) return TicketDuty.Keep;
-        var isSafeToRelease = undrained.IsEmpty && !MayAnyHaveLeaseWhileOff(cluster.AllNodes - view.Nodes);
+            && !_detached.Contains(possiblyActive);
+        if (possiblyActive.Overlaps(view.Nodes) || willBeFenced) return TicketDuty.Keep;
+        var isSafeToRelease = possiblyActive.IsEmpty && !MayAnyHaveLeaseWhileOff(cluster.AllNodes - view.Nodes);
         return isSafeToRelease ? TicketDuty.Release : TicketDuty.Expire;
     }
 
@@ -506,7 +506,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
         || cluster.Fencing.Any(device => device.LeavesPower && device.Targets.Contains(node));
 
     /// <summary>The nodes that may still run resources of the ticket, because they are neither idle nor off.</summary>
-    private NodeSet GetUndrainedNodes(SiteTicket ticket)
+    private NodeSet GetPossiblyActiveNodes(SiteTicket ticket)
     {
         var nodes = cluster.AllNodes - ticket.NodesIdleInCurrentTerm;
         nodes -= _absentNodes.Current.Off;

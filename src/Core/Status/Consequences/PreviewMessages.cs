@@ -59,18 +59,18 @@ public abstract record PreviewRequest : HostedRequest
     private protected IEnumerable<string> DescribeClientHoldings(NodeSet nodes)
     {
         var stack = Host.Stack;
-        var gauge = LockManager.LocksGauge;
+        var lockCountGauge = LockManager.LocksGauge;
         var heldEntries = stack.Components.OfType<ReplicatedState>().SelectMany(state => state.GetKeysHeldOn(nodes));
         var joinedGroups =
             from messaging in stack.Components.OfType<GroupMessaging>()
             from name in messaging.Table.GroupNames
             where messaging.Table.MembersOf(name).Keys.Any(each => nodes.Contains(each.Node))
             select $"group {name}";
-        var held = heldEntries.Concat(joinedGroups);
-        if (!nodes.Contains(stack.Context.Self)) return held;
-        if (gauge.ReadFrom(stack.StatusOf(gauge.Component)) is > 0 and var locks)
-            return held.Prepend(locks == 1 ? "1 lock" : $"{locks} locks");
-        return held;
+        var holdings = heldEntries.Concat(joinedGroups);
+        if (!nodes.Contains(stack.Context.Self)) return holdings;
+        if (lockCountGauge.ReadFrom(stack.StatusOf(lockCountGauge.Component)) is > 0 and var lockCount)
+            return holdings.Prepend(lockCount == 1 ? "1 lock" : $"{lockCount} locks");
+        return holdings;
     }
 }
 

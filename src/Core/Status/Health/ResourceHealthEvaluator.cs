@@ -91,9 +91,9 @@ internal sealed class ResourceHealthEvaluator(StatusTold status, HealthFacts fac
         var target = _targets[resource.Group].FirstOrDefault();
         var isRunning = resource.RunsOn.Any();
         if (HasInstanceIn(resource, ResourceState.StopFailed))
-            return CreateFault(resource, StopFailed.Of(resource.Id), "stop failed");
+            return CreateProblemVerdict(resource, StopFailed.Of(resource.Id), "stop failed");
         if (!isRunning && HasInstanceIn(resource, ResourceState.Failed))
-            return CreateFault(resource, Down.Of(resource.Id), "failed");
+            return CreateProblemVerdict(resource, Down.Of(resource.Id), "failed");
 
         // An instance is a struct, so a null node means that none was found.
         var firstBusy = resource.Instances.FirstOrDefault(each => IsChangingOrMigrating(each.State));
@@ -105,7 +105,8 @@ internal sealed class ResourceHealthEvaluator(StatusTold status, HealthFacts fac
 
     /// <summary>Creates the verdict on a resource that has a problem.</summary>
     /// <param name="state">Null to use the text of the finding.</param>
-    private static ResourceVerdict CreateFault(ResourceSummary resource, Finding problem, string? state = null) =>
+    private static ResourceVerdict CreateProblemVerdict(
+        ResourceSummary resource, Finding problem, string? state = null) =>
         new(resource, problem.Level, state ?? problem.Text) { Problem = problem with { Subject = resource.Id } };
 
     private static bool HasInstanceIn(ResourceSummary resource, ResourceState state) =>
@@ -123,19 +124,19 @@ internal sealed class ResourceHealthEvaluator(StatusTold status, HealthFacts fac
         var shouldStayStopped = target is { Instances: 0 } or { ToStart: not TicketLack.None };
         if (!shouldStayStopped && FindPrimaryFault(resource, target) is { Level: HealthLevel.Critical } missingPrimary)
             return missingPrimary;
-        return CreateFault(resource, Busy.Of(state.ToString().ToLowerInvariant(), resource.Id));
+        return CreateProblemVerdict(resource, Busy.Of(state.ToString().ToLowerInvariant(), resource.Id));
     }
 
     private ResourceVerdict EvaluateNotRunning(ResourceSummary resource, ServiceTarget? target)
     {
         if (!_areReportsComplete || HasInstanceIn(resource, ResourceState.Unknown))
-            return CreateFault(resource, Unknown.Of(resource.Id));
+            return CreateProblemVerdict(resource, Unknown.Of(resource.Id));
         if (resource.IsDisabled || target?.Instances == 0) return new(resource, HealthLevel.Inactive, "disabled");
         return target?.ToStart switch
         {
             TicketLack.Elsewhere => new(resource, HealthLevel.Inactive, "ticket at another site"),
-            TicketLack.NotGranted => CreateFault(resource, NoTicket.Of(resource.Id)),
-            _ => CreateFault(resource, Down.Of(resource.Id), "stopped"),
+            TicketLack.NotGranted => CreateProblemVerdict(resource, NoTicket.Of(resource.Id)),
+            _ => CreateProblemVerdict(resource, Down.Of(resource.Id), "stopped"),
         };
     }
 
@@ -151,7 +152,7 @@ internal sealed class ResourceHealthEvaluator(StatusTold status, HealthFacts fac
         // The competing instances are the promoted ones of an anonymous clone, and otherwise the running ones.
         var limit = Math.Max(1, target?.Promoted ?? 1);
         if (hasKnownLimit && resource.CompetingInstances.Count() > limit)
-            return CreateFault(resource, MultiplyActive.Of(resource.Id));
+            return CreateProblemVerdict(resource, MultiplyActive.Of(resource.Id));
         return FindPrimaryFault(resource, target);
     }
 
@@ -162,9 +163,9 @@ internal sealed class ResourceHealthEvaluator(StatusTold status, HealthFacts fac
         if (_promotedByClone.Contains(clone.Id)) return null;
         var needsNoPrimaryHere = target is { Promoted: 0 } or { ToPromote: TicketLack.Elsewhere };
         if (needsNoPrimaryHere) return null;
-        if (!_areReportsComplete) return CreateFault(resource, PrimaryUnknown.Of(resource.Id));
-        if (target?.ToPromote == TicketLack.NotGranted) return CreateFault(resource, NoTicket.Of(resource.Id));
-        return CreateFault(resource, NoPrimary.Of(resource.Id));
+        if (!_areReportsComplete) return CreateProblemVerdict(resource, PrimaryUnknown.Of(resource.Id));
+        if (target?.ToPromote == TicketLack.NotGranted) return CreateProblemVerdict(resource, NoTicket.Of(resource.Id));
+        return CreateProblemVerdict(resource, NoPrimary.Of(resource.Id));
     }
 
     private ResourceVerdict EvaluateRunning(ResourceSummary resource, ServiceTarget? target)
@@ -172,11 +173,11 @@ internal sealed class ResourceHealthEvaluator(StatusTold status, HealthFacts fac
         var runningCount = resource.RunsOn.Count();
         var state = HasInstanceIn(resource, ResourceState.Promoted) ? "promoted" : "started";
         var problem = FindRunningProblem(resource, target, runningCount);
-        if (problem is not null) return CreateFault(resource, problem);
+        if (problem is not null) return CreateProblemVerdict(resource, problem);
         // The obstacle says what keeps the resource's group from the requested state; it is empty if nothing does.
-        if (resource.Obstacle != "") return CreateFault(resource, Waiting.Of(resource.Id), state);
+        if (resource.Obstacle != "") return CreateProblemVerdict(resource, Waiting.Of(resource.Id), state);
         return resource.Instances.Any(each => each.FailCount > 0)
-            ? CreateFault(resource, Failed.Of(resource.Id), $"{state}, failed earlier")
+            ? CreateProblemVerdict(resource, Failed.Of(resource.Id), $"{state}, failed earlier")
             : new(resource, HealthLevel.Ok, state);
     }
 

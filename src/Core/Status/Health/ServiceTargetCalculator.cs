@@ -11,7 +11,7 @@ namespace Ocf.Resources;
 /// <remarks>
 /// A group is meant to be idle if this site lacks a ticket that the group needs. A <c>TicketLack</c> gives the reason.
 /// In ascending order, its values are <c>None</c>, <c>Elsewhere</c> (another site has the ticket) and
-/// <c>NotGranted</c>. If several apply to a group, the highest counts. Call <see cref="FindGroupsLackingTicket"/>
+/// <c>NotGranted</c>. If several apply to a group, the highest counts. Call <see cref="RecordMissingTickets"/>
 /// before <see cref="ListTargets"/>.
 /// </remarks>
 internal sealed class ServiceTargetCalculator(ClusterConfiguration cluster)
@@ -25,10 +25,10 @@ internal sealed class ServiceTargetCalculator(ClusterConfiguration cluster)
     /// </summary>
     public static IEnumerable<string> ListDisabledIds(ResourceGroup group, OperatorState decisions)
     {
-        var members = group.Members.Where(each => !decisions.IsWanted(each)).Select(each => each.Id);
+        var disabledMemberIds = group.Members.Where(each => !decisions.IsWanted(each)).Select(each => each.Id);
         // WordOn returns the operator's decision about the group. If there is one, it overrides the configuration.
         var isGroupEnabled = decisions.WordOn(group.Id).IsWanted ?? group.Started;
-        return isGroupEnabled ? members : members.Prepend(group.Id).Distinct();
+        return isGroupEnabled ? disabledMemberIds : disabledMemberIds.Prepend(group.Id).Distinct();
     }
 
     /// <summary>
@@ -36,7 +36,7 @@ internal sealed class ServiceTargetCalculator(ClusterConfiguration cluster)
     /// depend on such a group through mandatory colocation or order constraints.
     /// </summary>
     /// <param name="arbitratedTickets">The ticket states that this node has received from the arbiters.</param>
-    public void FindGroupsLackingTicket(
+    public void RecordMissingTickets(
         IReadOnlyList<TicketState> heldTickets, IReadOnlyList<TicketStatus> arbitratedTickets)
     {
         var hasChanged = false;

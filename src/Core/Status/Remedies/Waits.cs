@@ -85,10 +85,11 @@ internal sealed class Waits(
             ? unconfirmed.Select(AdviseConfirmWithLoss)
             : AcceptedRecoveryAdvice;
         // Do not ask for the nodes that a recovery has given up, unless no other node is absent.
-        var needed = declaredLostNodes.Contains(AbsentNodes) ? AbsentNodes : AbsentNodes - declaredLostNodes;
+        var nodesToStart = declaredLostNodes.Contains(AbsentNodes) ? AbsentNodes : AbsentNodes - declaredLostNodes;
         // Use at most half of the list, so that there is room for the other remedies.
-        var startAdvice = needed.Select(AdviseStart).Take(WaitSummary.MaxRemedies / 2);
-        return CreateWait(ClusterSubject, $"no quorum without {FormatNames(needed)}", startAdvice.Concat(alternatives));
+        var startAdvice = nodesToStart.Select(AdviseStart).Take(WaitSummary.MaxRemedies / 2);
+        return CreateWait(
+            ClusterSubject, $"no quorum without {FormatNames(nodesToStart)}", startAdvice.Concat(alternatives));
     }
 
     /// <summary>Lists the waits of a quorate partition in which every member has reported.</summary>
@@ -118,8 +119,9 @@ internal sealed class Waits(
             var seemsBusy = lacksPrimary && obstacle.Kind == ObstacleKind.WaitsForAction;
             if (seemsBusy && FindStuckElection(group, situation) is { } election)
                 yield return election;
-            else if (overview.ExplainDeviation(group) is not "" and var why)
-                yield return CreateWait(group.Id, why, ListObstacleRemedies(obstacle, group, situation, overview.Plan));
+            else if (overview.ExplainDeviation(group) is not "" and var reason)
+                yield return CreateWait(
+                    group.Id, reason, ListObstacleRemedies(obstacle, group, situation, overview.Plan));
             else if (obstacle.Kind == ObstacleKind.None && lacksPrimary)
                 yield return FindDatabaseWait(group, situation)
                     ?? CreateWait(group.Id, "no instance may be promoted",
@@ -143,10 +145,10 @@ internal sealed class Waits(
         var failedFencing = lastAttempts.FirstOrDefault(line => line is { Outcome: not FenceLine.Confirmed });
         if (failedFencing is null)
             return CreateWait(ClusterSubject, reason, ListFencingRemedies(_nodesAwaitingFencing));
-        var repair = AdviseInquiry("to see why, and then repair the device", "ocf fence history");
+        var repairAdvice = AdviseInquiry("to see why, and then repair the device", "ocf fence history");
         return CreateWait(
             ClusterSubject, $"{reason}, and the last attempt to fence {failedFencing.Target} has failed",
-            ListFencingRemedies(_nodesAwaitingFencing).Append(repair));
+            ListFencingRemedies(_nodesAwaitingFencing).Append(repairAdvice));
     }
 
     private static AdvisedWait CreateWait(string subject, string reason, IEnumerable<Advice> remedies) =>
@@ -158,7 +160,7 @@ internal sealed class Waits(
     {
         var id = obstacle.Resource >= 0 ? cluster.Resources[obstacle.Resource].Id : group.Id;
         var nodeNames = FormatNames(obstacle.Nodes);
-        var refresh = AdviseCommand(OperatorAction.Refresh, id);
+        var refreshAdvice = AdviseCommand(OperatorAction.Refresh, id);
         // For a resource that runs twice: all of its nodes but the first.
         var surplusNodes = obstacle.Nodes.IsEmpty ? NodeSet.Empty : obstacle.Nodes - obstacle.Nodes.Lowest;
         return obstacle.Kind switch
@@ -174,16 +176,16 @@ internal sealed class Waits(
                 from node in obstacle.Nodes.Select(each => each)
                 let reason = situation.Table[node, obstacle.Resource].Reason
                 where !string.IsNullOrEmpty(reason)
-                select refresh with { Condition = $"after fixing {cluster.NameOf(node)} ({reason})" },
+                select refreshAdvice with { Condition = $"after fixing {cluster.NameOf(node)} ({reason})" },
             ObstacleKind.Blocked or ObstacleKind.KeptDown or ObstacleKind.Invalid => [AdviseCleanup(id)],
             ObstacleKind.StopFailed =>
                 [AdviseCleanup(id) with { Condition = $"after stopping it by hand on {nodeNames}",
                     StopByHand = obstacle.Nodes }],
             ObstacleKind.RanTwice => [AdviseCleanup(id) with { Condition = "after checking its data" }],
             ObstacleKind.RunsTwice =>
-                [refresh with { Condition = "after stopping all but one by hand", StopByHand = surplusNodes }],
+                [refreshAdvice with { Condition = "after stopping all but one by hand", StopByHand = surplusNodes }],
             ObstacleKind.ShutdownLock =>
-                [.. obstacle.Nodes.Select(AdviseStart), refresh with { Condition = "to run it elsewhere" }],
+                [.. obstacle.Nodes.Select(AdviseStart), refreshAdvice with { Condition = "to run it elsewhere" }],
             ObstacleKind.Detached => [.. obstacle.Nodes.Select(AdviseStart), .. obstacle.Nodes.Select(AdviseConfirm)],
             ObstacleKind.NoTicket => [AdviseGrant(obstacle.Detail)],
             ObstacleKind.NoZoneQuorum => obstacle.Nodes.Select(AdviseStart),
@@ -212,7 +214,7 @@ internal sealed class Waits(
         if (DatabaseCopies.Create(group, situation) is not { } copies) return null;
         if (FindProcedureWait(group, situation, copies) is { } procedure) return procedure;
         // The election obstacle is null if the database can elect a primary by itself.
-        if (new ForcedPromotion(cluster, copies) is not { ElectionObstacle: { } why } forcedPromotion) return null;
+        if (new ForcedPromotion(cluster, copies) is not { ElectionObstacle: { } reason } forcedPromotion) return null;
         // An agent that runs without its data may just be looking in the wrong place, and a forced promotion would
         // discard that data.
         var nodesWithoutData =
@@ -232,12 +234,12 @@ internal sealed class Waits(
             forcedPromotion.Candidates
                 .Select(node => AdviseCommand(OperatorAction.ForcePromote, group.Id, cluster.NameOf(node))
                 with { Condition = $"only to {forcedPromotion.DescribeLoss(node)}" });
-        Advice[] restore = copies.Settings.HasBackups && !nodesWithoutData.IsEmpty
+        Advice[] restoreAdvice = copies.Settings.HasBackups && !nodesWithoutData.IsEmpty
             ? [AdviseInquiry("if no copy has the data any more", $"ocf database restore {group.Id} latest")]
             : [];
         return CreateWait(
-            group.Id, why,
-            [.. nodeRemedies.SelectMany(each => each).Take(WaitSummary.MaxRemedies / 2), .. restore,
+            group.Id, reason,
+            [.. nodeRemedies.SelectMany(each => each).Take(WaitSummary.MaxRemedies / 2), .. restoreAdvice,
                 .. forcedPromotions]);
     }
 
@@ -272,15 +274,15 @@ internal sealed class Waits(
         var preventsPrimary = procedure.HoldsElections || isReadyOnGoalVersion;
         if (!preventsPrimary) return null;
 
-        var needed = procedure.Goal.Task == DatabaseTask.Undo
+        var awaitedNodes = procedure.Goal.Task == DatabaseTask.Undo
             ? NodeSet.Of(procedure.Node) & cluster.AllNodes
             : copies.AwaitedNodes;
-        var absent = needed - copies.RunningNodes - copies.StartingNodes;
+        var absent = awaitedNodes - copies.RunningNodes - copies.StartingNodes;
 
         // Advise ending the procedure only if it has failed, has no node to wait for, or needs a node that is absent or
         // runs another version.
-        var isStuck = procedure.Failure != "" || !absent.IsEmpty || needed.IsEmpty
-            || !(needed & copies.RunningNodes).Where(RunsOtherVersion).IsEmpty;
+        var isStuck = procedure.Failure != "" || !absent.IsEmpty || awaitedNodes.IsEmpty
+            || !(awaitedNodes & copies.RunningNodes).Where(RunsOtherVersion).IsEmpty;
         return CreateWait(
             group.Id, $"{summary.Name}: {summary.Activity}",
             absent.Select(node => ListNodeRemedies(group, node, situation)).SelectMany(each => each)
@@ -301,10 +303,10 @@ internal sealed class Waits(
             return ListFencingRemedies(unconfirmedPeer).Concat(ListPlacementRemedies(group, situation, plan));
         if (DatabaseCopies.Create(group, situation) is not null)
             return ListPlacementRemedies(group, situation, plan).Append(AdviseWhyCommand(group.Id));
-        var score = AdviseInquiry(
+        var scoreAdvice = AdviseInquiry(
             "if the agent sets no promotion score, and NODE is certain to have the newest data",
             $"ocf node attribute master-{group.Members[0].Id} 100 --until-boot --node NODE");
-        return ListPlacementRemedies(group, situation, plan).Append(score);
+        return ListPlacementRemedies(group, situation, plan).Append(scoreAdvice);
     }
 
     /// <summary>
@@ -328,9 +330,9 @@ internal sealed class Waits(
                 if (!plan.Explanations.Schedule.GetBanReasonIfAvailable(current, node).IsConfigured)
                     foreach (var remedy in ListNodeRemedies(current, node, situation))
                         yield return remedy;
-            foreach (var needed in OutageDiagnoser.GetDependencies(current, cluster))
-                if (situation.Table.RunningOn(needed.Members[^1].Index).IsEmpty && !groups.Contains(needed))
-                    groups.Add(needed);
+            foreach (var dependency in OutageDiagnoser.GetDependencies(current, cluster))
+                if (situation.Table.RunningOn(dependency.Members[^1].Index).IsEmpty && !groups.Contains(dependency))
+                    groups.Add(dependency);
         }
     }
 

@@ -70,18 +70,19 @@ internal sealed class FailoverLog
         var sightings = new Dictionary<string, Sighting>();
         foreach (var service in services.Values)
         {
-            var last = _sightings.GetValueOrDefault(service.Id);
+            var lastSighting = _sightings.GetValueOrDefault(service.Id);
             var isStateUnknown = service.Nodes is []
                 && service.Instances.Any(each => each.State == ResourceState.Unknown);
-            if (isStateUnknown && last is not null)
+            if (isStateUnknown && lastSighting is not null)
             {
-                sightings[service.Id] = last; // Keep the last sighting until the probes show the state.
+                sightings[service.Id] = lastSighting; // Keep the last sighting until the probes show the state.
                 continue;
             }
 
-            var downtime = last is null ? null : evidence.FindDowntime(last, service);
+            var downtime = lastSighting is null ? null : evidence.FindDowntime(lastSighting, service);
             if (downtime is not null) AddDowntime(downtime);
-            var sighting = GetNextSighting(last, service, hasNewDowntime: downtime is not null, isViewConfirmed, now);
+            var sighting =
+                GetNextSighting(lastSighting, service, hasNewDowntime: downtime is not null, isViewConfirmed, now);
             if (sighting is not null) sightings[service.Id] = sighting;
         }
 
@@ -94,19 +95,20 @@ internal sealed class FailoverLog
 
     /// <summary>Returns the sighting to compare the next snapshot with, or null if the service is down.</summary>
     private static Sighting? GetNextSighting(
-        Sighting? last, Service service, bool hasNewDowntime, bool isViewConfirmed, DateTimeOffset now)
+        Sighting? lastSighting, Service service, bool hasNewDowntime, bool isViewConfirmed, DateTimeOffset now)
     {
         // If nothing seems to have changed but the view may be outdated, there is no proof that the service still runs.
-        var seemsUnchanged = !hasNewDowntime && last is not null && service.Nodes.SequenceEqual(last.Service.Nodes);
-        if (seemsUnchanged && !isViewConfirmed) return last;
+        var seemsUnchanged =
+            !hasNewDowntime && lastSighting is not null && service.Nodes.SequenceEqual(lastSighting.Service.Nodes);
+        if (seemsUnchanged && !isViewConfirmed) return lastSighting;
         if (service.Nodes is not [])
         {
-            var runningSince = hasNewDowntime || last is null ? now : last.Since;
+            var runningSince = hasNewDowntime || lastSighting is null ? now : lastSighting.Since;
             return new Sighting(service, runningSince, now);
         }
 
         // During a live migration the service is listed on no node, but it is not down.
-        if (service.IsMigrating && last is not null) return last with { At = now };
+        if (service.IsMigrating && lastSighting is not null) return lastSighting with { At = now };
         return null;
     }
 

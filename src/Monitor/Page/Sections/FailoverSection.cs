@@ -51,7 +51,7 @@ internal sealed class FailoverSection(RecentHistory history, DateTimeOffset now)
     {
         var start = failover.From.UtcTicks;
         var end = failover.Until.UtcTicks;
-        var margin = BandChart.MarginOf(end - start);
+        var margin = BandChart.GetMargin(end - start);
         // After a failover that is over, the chart goes on for the margin, but not into the future.
         var chartEnd = failover.IsOpen ? end : Math.Clamp(now.UtcTicks, end, end + margin);
         var chart = new BandChart(start - margin, chartEnd);

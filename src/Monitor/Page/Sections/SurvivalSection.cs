@@ -12,12 +12,12 @@ internal static class SurvivalSection
     public static Html Render(IReadOnlyList<NodeSurvival> nodes)
     {
         // A risk is an outage with the nodes whose failure would cause it. Nodes that affect most services come first.
-        var outages = nodes.OrderByDescending(node => node.Services)
+        var risks = nodes.OrderByDescending(node => node.Services)
             .SelectMany(node => node.Outages, (node, outage) => (node.Node, Outage: outage))
             .GroupBy(
                 each => (Loss: DescribeLoss(each.Outage), each.Outage.Reason, each.Outage.Remedy), each => each.Node)
             .ToArray();
-        var unknown = nodes.Where(node => node.Verdict == SurvivalVerdict.Unknown)
+        var nodesByUnknownReason = nodes.Where(node => node.Verdict == SurvivalVerdict.Unknown)
             .GroupBy(node => node.WhyUnknown, node => node.Node);
         string[] survivableNodes =
             [.. nodes.Where(node => node.Verdict == SurvivalVerdict.Survives).Select(node => node.Node)];
@@ -28,14 +28,14 @@ internal static class SurvivalSection
         Html survivableEntry =
             $"""<li class="sign ok"><b>Yes, if {survivableText} fails:</b> all that runs now would run again.</li>""";
         Html collapsedRisks = $"""
-            <li data-key="more"><details><summary>{Count(outages.Length - ShownEntries, "more risk")}</summary>
-            <ul>{Html.Each(outages.Skip(ShownEntries), RenderOutage)}</ul></details></li>
+            <li data-key="more"><details><summary>{Count(risks.Length - ShownEntries, "more risk")}</summary>
+            <ul>{Html.Each(risks.Skip(ShownEntries), RenderOutage)}</ul></details></li>
             """;
-        var firstRisks = Html.Each(outages.Take(ShownEntries), RenderOutage);
+        var firstRisks = Html.Each(risks.Take(ShownEntries), RenderOutage);
         return $"""
             <section id="survival"><h2>Would we survive the next failure?</h2><ul>
-            {firstRisks}{Html.If(outages.Length > ShownEntries, collapsedRisks)}
-            {Html.Each(unknown, nodeGroup => RenderUnknown($"Unknown for {ListFirst(nodeGroup)}", nodeGroup.Key))}
+            {firstRisks}{Html.If(risks.Length > ShownEntries, collapsedRisks)}
+            {Html.Each(nodesByUnknownReason, each => RenderUnknown($"Unknown for {ListFirst(each)}", each.Key))}
             {Html.If(nodes.Count == 0, RenderUnknown("Unknown", "this node is no member"))}
             {Html.If(survivableNodes.Length > 0, survivableEntry)}</ul></section>
             """;
@@ -54,9 +54,9 @@ internal static class SurvivalSection
 
     private static string DescribeLoss(Outage outage)
     {
-        string[] named = [.. outage.Down, .. outage.WithoutPrimary.Select(id => $"the primary of {id}")];
+        string[] lostNames = [.. outage.Down, .. outage.WithoutPrimary.Select(id => $"the primary of {id}")];
         var services =
-            named.Length == 0 ? Count(outage.Services, "service") : ListFirst(named, MaxNames, outage.Services);
+            lostNames.Length == 0 ? Count(outage.Services, "service") : ListFirst(lostNames, MaxNames, outage.Services);
         return $"{services} would stay down";
     }
 }

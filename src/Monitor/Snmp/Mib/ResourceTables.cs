@@ -34,11 +34,11 @@ internal static class ResourceTables
         BuildOutageTable(snapshot),
     ];
 
-    private static MibTable BuildResourceTable(ClusterStatus status, bool isComplete) => MibTable
+    private static MibTable BuildResourceTable(ClusterStatus status, bool haveAllNodesReported) => MibTable
         .CreateBuilder(
             number: 8, "Resource", status.Resources, "The resources, as far as they run in the partition of this node.")
         .Key("Name", row => row.Id, "The id of the resource.")
-        .Choice<OverallState>("State", row => Summarize(row, isComplete),
+        .Choice<OverallState>("State", row => Summarize(row, haveAllNodesReported),
             "The first that holds for any instance: failed, degraded, promoted, started, changing, unknown, stopped.")
         .Text("Nodes", row => string.Join(' ', row.RunsOn), "The nodes that report it running, separated by spaces.")
         .Text("Parent", row => row.Group == row.Id ? "" : row.Group, "Its resource group; empty without one.")
@@ -50,7 +50,7 @@ internal static class ResourceTables
         .Text("Obstacle", row => row.Obstacle, "What keeps it from its target state; empty if nothing does.")
         .Build();
 
-    private static OverallState Summarize(ResourceSummary resource, bool isComplete)
+    private static OverallState Summarize(ResourceSummary resource, bool haveAllNodesReported)
     {
         bool AnyInstance(Func<ResourceState, bool> predicate) => resource.Instances.Any(each => predicate(each.State));
         if (AnyInstance(state => state is ResourceState.Failed or ResourceState.StopFailed)) return OverallState.Failed;
@@ -59,7 +59,7 @@ internal static class ResourceTables
         if (resource.RunsOn.Any()) return OverallState.Started;
         if (AnyInstance(state => state is not (ResourceState.Stopped or ResourceState.Unknown)))
             return OverallState.Changing;
-        return !isComplete || AnyInstance(state => state == ResourceState.Unknown)
+        return !haveAllNodesReported || AnyInstance(state => state == ResourceState.Unknown)
             ? OverallState.Unknown
             : OverallState.Stopped;
     }

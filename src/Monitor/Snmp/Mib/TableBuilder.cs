@@ -11,9 +11,9 @@ namespace Ocf.Monitor;
 /// SNMP addresses a row by its index, a sequence of numbers. <see cref="Key"/> and <see cref="Index"/> each append a
 /// part to that index. A table without such parts is a group of scalars, and has a single row.
 /// </remarks>
-internal sealed class TableBuilder<TRow>(uint number, string table, IEnumerable<TRow> rows, string summary)
+internal sealed class TableBuilder<TRow>(uint number, string tableName, IEnumerable<TRow> rows, string summary)
 {
-    private readonly List<(MibObject Definition, Func<TRow, uint[]> Read)> _keys = [];
+    private readonly List<(MibObject Definition, Func<TRow, uint[]> Read)> _indexParts = [];
     private readonly List<MibColumn> _columns = [];
 
     /// <summary>The rows in index order. <see cref="Build"/> sets them, and the columns read them later.</summary>
@@ -25,14 +25,16 @@ internal sealed class TableBuilder<TRow>(uint number, string table, IEnumerable<
     /// </summary>
     public TableBuilder<TRow> Key(string name, Func<TRow, string> read, string description)
     {
-        _keys.Add((new($"{name}Key", "OcfKey", $"The key of ocf{table}{name}."), row => MibText.EncodeKey(read(row))));
+        _indexParts.Add(
+            (new($"{name}Key", "OcfKey", $"The key of ocf{tableName}{name}."), row => MibText.EncodeKey(read(row))));
         return Text(name, read, description);
     }
 
     /// <summary>Adds a number as a part of the row index.</summary>
     public TableBuilder<TRow> Index(string name, Func<TRow, long> read, string description)
     {
-        _keys.Add((new(name, "Unsigned32 (0..4294967295)", description), row => [uint.CreateTruncating(read(row))]));
+        _indexParts.Add(
+            (new(name, "Unsigned32 (0..4294967295)", description), row => [uint.CreateTruncating(read(row))]));
         return this;
     }
 
@@ -77,12 +79,13 @@ internal sealed class TableBuilder<TRow>(uint number, string table, IEnumerable<
         foreach (var row in rows)
         {
             // The single row of a group of scalars has the index 0.
-            uint[] index = _keys.Count == 0 ? [0] : [.. _keys.SelectMany(key => key.Read(row))];
+            uint[] index = _indexParts.Count == 0 ? [0] : [.. _indexParts.SelectMany(key => key.Read(row))];
             byIndex[index] = row;
         }
 
         _sortedRows = [.. byIndex.Values];
-        return new(number, table, summary, [.. _keys.Select(key => key.Definition)], [.. _columns], [.. byIndex.Keys]);
+        return new(number, tableName, summary, [.. _indexParts.Select(key => key.Definition)], [.. _columns],
+            [.. byIndex.Keys]);
     }
 
     private static SnmpValue? ToSaturatedGauge(long? value) =>

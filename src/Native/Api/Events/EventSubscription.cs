@@ -106,7 +106,7 @@ internal sealed class EventSubscription(
     private void ScheduleCallback()
     {
         if (callback is null) return;
-        var deliver = WhileOpen(() =>
+        var deliver = WrapToRunOnlyWhileOpen(() =>
         {
             try
             {

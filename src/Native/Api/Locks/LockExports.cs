@@ -53,11 +53,11 @@ internal static unsafe class LockExports
             // The caller has set Size to the size of its struct. Check that size, and keep it.
             Size = ServiceArguments.ReadSizedStruct(info).Size,
             Token = grant.Token,
-            ParseMode = grant.Mode,
+            Mode = grant.Mode,
             IsStale = grant.Value.IsStale ? 1 : 0,
             Length = (nuint)value.Length,
         };
-        value.CopyTo(new(info->ReadValue, LockLimits.Value));
+        value.CopyTo(new(info->Value, LockLimits.Value));
     });
 
     [UnmanagedCallersOnly(EntryPoint = "ocf_lock_release")]
@@ -92,9 +92,9 @@ internal static unsafe class LockExports
     {
         public nuint Size;
         public ulong Token;
-        public LockMode ParseMode;
+        public LockMode Mode;
         public int IsStale;
         public nuint Length;
-        public fixed byte ReadValue[LockLimits.Value];
+        public fixed byte Value[LockLimits.Value];
     }
 }

@@ -19,7 +19,7 @@ internal sealed unsafe class LockHandle
         _space = space;
         _callbacks = callbacks;
         _context = context;
-        _lock = new AsyncLock(space.Client, name, owner: "", OnBlocking);
+        _lock = new AsyncLock(space.Client, name, transaction: "", OnBlocking);
     }
 
     public int Id { get; private set; }

@@ -25,7 +25,7 @@ internal sealed class Candidate(
         await using var hold = await winElection(Stopped);
         var term = new Term(hold.Token, hold.Lost);
         _term = term;
-        Session.Mailbox.Post(WhileOpen(() => NotifyElected(term)));
+        Session.Mailbox.Post(WrapToRunOnlyWhileOpen(() => NotifyElected(term)));
         using var stoppedOrLost = CancellationTokenSource.CreateLinkedTokenSource(Stopped, term.Lost);
         await Task.Delay(Timeout.Infinite, stoppedOrLost.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         MarkLost(LeadLostError());

@@ -14,16 +14,17 @@ internal sealed class VoteHandle(Session session, VotingGroup group, CVoteOption
     private readonly Lock _proposalLock = new();
 
     // Whether a proposal is in progress: from Propose until the client dispatches the callback with its result.
-    private bool _hasProposal;
+    private bool _isProposalPending;
 
     public void Propose(Proposal proposal, Action<Errno, VoteDecided?> onDone)
     {
         lock (_proposalLock)
         {
             ThrowIfClosedOrLost();
-            if (_hasProposal) throw new ErrnoException(Errno.EBUSY, "the last proposal is not done; dispatch first");
+            if (_isProposalPending)
+                throw new ErrnoException(Errno.EBUSY, "the last proposal is not done; dispatch first");
             _ = AwaitDecisionAsync(group.ProposeAsync(proposal, Stopped), onDone);
-            _hasProposal = true;
+            _isProposalPending = true;
         }
     }
 
@@ -35,7 +36,7 @@ internal sealed class VoteHandle(Session session, VotingGroup group, CVoteOption
                 Errno.ESTALE, $"phase {ballot.Phase} of proposal {ballot.Number} does not wait for this voter");
     }
 
-    protected override void OnOpened() => Session.Mailbox.Post(WhileOpen(() => Deliver(group.Joined)));
+    protected override void OnOpened() => Session.Mailbox.Post(WrapToRunOnlyWhileOpen(() => Deliver(group.Joined)));
 
     /// <summary>Forwards the group's events to the client until the handle ends, and then leaves the group.</summary>
     protected override async Task HoldAsync()
@@ -77,9 +78,9 @@ internal sealed class VoteHandle(Session session, VotingGroup group, CVoteOption
         }
     }
 
-    private void PostProposalResult(Action callback) => Session.Mailbox.Post(WhileOpen(() =>
+    private void PostProposalResult(Action callback) => Session.Mailbox.Post(WrapToRunOnlyWhileOpen(() =>
     {
-        lock (_proposalLock) _hasProposal = false;
+        lock (_proposalLock) _isProposalPending = false;
         callback();
     }));
 

@@ -28,18 +28,19 @@ internal readonly record struct CProposal(
     nuint Size, nint Text, nint State, ulong Expel, int PhaseTimeout, int Needed, int Quorum, uint Flags)
 {
     // The bits of Flags.
-    private const uint Majority = 1, DefaultApprove = 2, NoVote = 4;
+    private const uint MajorityFlag = 1, DefaultApproveFlag = 2, NoVoteFlag = 4;
 
     public unsafe Proposal ToProposal()
     {
-        if (Flags > (Majority | DefaultApprove | NoVote))
+        if (Flags > (MajorityFlag | DefaultApproveFlag | NoVoteFlag))
             throw new ErrnoException(Errno.ENOTSUP, $"flags has an unknown bit: 0x{Flags:x}");
-        var isTimeoutValid = HasFlag(NoVote) ? PhaseTimeout == 0 : PhaseTimeout > 0;
+        var isTimeoutValid = HasFlag(NoVoteFlag) ? PhaseTimeout == 0 : PhaseTimeout > 0;
         Check(isTimeoutValid, "a proposal has either a phase_timeout above zero, or OCF_PROPOSAL_NO_VOTE");
         var text = ReadOptionalText((byte*)Text, "text") ?? "";
-        TimeSpan? phaseTimeout = HasFlag(NoVote) ? null : TimeSpan.FromMilliseconds(PhaseTimeout);
+        TimeSpan? phaseTimeout = HasFlag(NoVoteFlag) ? null : TimeSpan.FromMilliseconds(PhaseTimeout);
         var state = ReadOptionalText((byte*)State, "state");
-        return new(text, phaseTimeout, state, HasFlag(DefaultApprove), HasFlag(Majority), Needed, Quorum, Expel);
+        return new(
+            text, phaseTimeout, state, HasFlag(DefaultApproveFlag), HasFlag(MajorityFlag), Needed, Quorum, Expel);
     }
 
     private bool HasFlag(uint flag) => (Flags & flag) != 0;

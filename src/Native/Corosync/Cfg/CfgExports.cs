@@ -53,7 +53,8 @@ internal static unsafe class CfgExports
     public static CsError RingStatusGet() => CsError.NotSupported;
 
     [UnmanagedCallersOnly(EntryPoint = "corosync_cfg_kill_node")]
-    public static CsError KillNode(long handle, int node) => Calls.Do(handle, cfg => DlmDaemon.Evict(cfg, node));
+    public static CsError KillNode(long handle, int node) =>
+        Calls.Do(handle, cfg => DlmDaemon.RequestFencing(cfg, node));
 
     [UnmanagedCallersOnly(EntryPoint = "corosync_cfg_try_shutdown")]
     public static CsError TryShutdown() => CsError.NotSupported;

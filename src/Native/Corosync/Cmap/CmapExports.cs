@@ -7,7 +7,7 @@ namespace Ocf.Native;
 /// <summary>
 /// The functions of <c>corosync/cmap.h</c>. The map is read-only, so changing and tracking keys is not supported.
 /// <c>Calls</c> looks up the handle, passes it to the lambda, and turns an exception into a <see cref="CsError"/>.
-/// <c>Cs.Do</c> does only the last of these.
+/// <c>Cs.CallVoid</c> does only the last of these.
 /// </summary>
 internal static unsafe class CmapExports
 {
@@ -20,7 +20,7 @@ internal static unsafe class CmapExports
         map == 0 ? Calls.Initialize(handle, () => new()) : CsError.NotSupported;
 
     [UnmanagedCallersOnly(EntryPoint = "cmap_get")]
-    public static CsError Get(long handle, byte* key, void* value, nuint* length, CmapType* type) => Cs.Do(() =>
+    public static CsError Get(long handle, byte* key, void* value, nuint* length, CmapType* type) => Cs.CallVoid(() =>
     {
         var entry = Handles.Get<CmapHandle>(handle).Get(Arguments.ReadText(key));
         if (value is not null)
@@ -89,14 +89,15 @@ internal static unsafe class CmapExports
         Calls.Get(handle, iteration, cmap => cmap.BeginIteration(prefix is null ? "" : Arguments.ReadText(prefix)));
 
     [UnmanagedCallersOnly(EntryPoint = "cmap_iter_next")]
-    public static CsError Next(long handle, long iteration, byte* key, nuint* length, CmapType* type) => Cs.Do(() =>
-    {
-        const int maxKeyLength = 255;
-        Arguments.RequireNotNull(key);
-        var entry = Handles.Get<CmapHandle>(handle).Next(iteration);
-        Encoding.UTF8.GetBytes(entry.Key + '\0', new Span<byte>(key, maxKeyLength));
-        WriteLengthAndType(entry, length, type);
-    });
+    public static CsError Next(long handle, long iteration, byte* key, nuint* length, CmapType* type) =>
+        Cs.CallVoid(() =>
+        {
+            const int maxKeyLength = 255;
+            Arguments.RequireNotNull(key);
+            var entry = Handles.Get<CmapHandle>(handle).Next(iteration);
+            Encoding.UTF8.GetBytes(entry.Key + '\0', new Span<byte>(key, maxKeyLength));
+            WriteLengthAndType(entry, length, type);
+        });
 
     [UnmanagedCallersOnly(EntryPoint = "cmap_iter_finalize")]
     public static CsError EndIteration(long handle, long iteration) =>

@@ -111,7 +111,7 @@ internal static unsafe class CpgExports
 
     [UnmanagedCallersOnly(EntryPoint = "cpg_iteration_finalize")]
     public static CsError EndIteration(long iteration) =>
-        Cs.Do(() => Handles.Remove<CpgIteration>(iteration).Dispose());
+        Cs.CallVoid(() => Handles.Remove<CpgIteration>(iteration).Dispose());
 
     /// <summary>Sends all accepted messages. <c>loader/cpg-exit.c</c> calls it when the process exits.</summary>
     [UnmanagedCallersOnly(EntryPoint = "flush_cpg")]

@@ -55,7 +55,7 @@ internal sealed class CpgHandle : CorosyncHandle
     /// </summary>
     public static void FlushAll()
     {
-        foreach (var handle in HandlesByGroup.Values) Cs.Do(handle.Flush);
+        foreach (var handle in HandlesByGroup.Values) Cs.CallVoid(handle.Flush);
     }
 
     public void Start()

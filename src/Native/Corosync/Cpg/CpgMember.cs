@@ -83,7 +83,7 @@ internal sealed class CpgMember
         Outbox.Send();
         var shouldRequestLeave = IsLeaving && !_isLeaveRequested && !IsOver && Outbox.IsEmpty;
         // Own is this process as a member of the group, and is null until the node has reported the join.
-        if (!shouldRequestLeave || _reader.Own is not { } own) return;
+        if (!shouldRequestLeave || _reader.OwnMember is not { } own) return;
         // The member leaves by expelling itself, so that it receives all messages that are ordered before the leave.
         // Cancelling the join call would end delivery at once.
         _isLeaveRequested = true;
@@ -110,7 +110,7 @@ internal sealed class CpgMember
                 case GroupMembers part when !HasJoined:
                     _members = part.Members;
                     break;
-                case GroupView view when !HasJoined && _reader.Own is { } own:
+                case GroupView view when !HasJoined && _reader.OwnMember is { } own:
                     // The list of members is complete. Report it, with this process as the only one that has joined.
                     HasJoined = true;
                     Post(new GroupMembers(_members, [own], Gone: [], view.View));
@@ -150,7 +150,7 @@ internal sealed class CpgMember
     /// <summary>Queues the callback for a change of the members, which runs at the client's next dispatch.</summary>
     private void Post(GroupMembers change) => _handle.Post(() =>
     {
-        DlmDaemon.OnChange(Group, change, _reader.Own);
+        DlmDaemon.OnChange(Group, change, _reader.OwnMember);
         _callbacks.NotifyMembershipChange(_name, change);
     });
 

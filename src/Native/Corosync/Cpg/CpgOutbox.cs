@@ -29,7 +29,7 @@ internal sealed class CpgOutbox(CorosyncHandle handle, string group, ulong joinC
     private bool _wasRefused;
 
     // The offset of the next part, if the first message is too long to be sent in one.
-    private int _offset;
+    private int _nextPartOffset;
 
     public bool IsEmpty => _queue.Count == 0;
 
@@ -52,7 +52,7 @@ internal sealed class CpgOutbox(CorosyncHandle handle, string group, ulong joinC
     public void Send()
     {
         if (_isRequestInFlight || !_queue.TryPeek(out var first)) return;
-        var unsent = first.Content.AsMemory(_offset);
+        var unsent = first.Content.AsMemory(_nextPartOffset);
         var isPart = unsent.Length > GroupItem.MaxContent;
         var messages = isPart ? [new(unsent[..GroupItem.MaxContent])] : GetFinalPayloads(unsent, first.IsSafe);
         var request = new SayInGroup(group, joinCall, messages, first.IsSafe, isPart);
@@ -60,12 +60,12 @@ internal sealed class CpgOutbox(CorosyncHandle handle, string group, ulong joinC
         _wasRefused = false;
         handle.BeginCall(
             request,
-            response => OnAnswer(request, (Connection.EnsureAccepted(response)?.Answer as SaidInGroup)?.Outcome));
+            response => OnResponse(request, (Connection.EnsureAccepted(response)?.Answer as SaidInGroup)?.Outcome));
     }
 
     /// <summary>Returns the last part of a long message if one is under way, or else a batch of whole ones.</summary>
     private List<Payload> GetFinalPayloads(Memory<byte> unsent, bool isSafe) =>
-        _offset > 0 ? [new(unsent)] : BuildBatch(isSafe);
+        _nextPartOffset > 0 ? [new(unsent)] : BuildBatch(isSafe);
 
     /// <summary>Collects the first queued messages that fit in one request and have the same guarantee.</summary>
     private List<Payload> BuildBatch(bool isSafe)
@@ -83,7 +83,7 @@ internal sealed class CpgOutbox(CorosyncHandle handle, string group, ulong joinC
         return batch;
     }
 
-    private void OnAnswer(SayInGroup request, GroupOutcome? outcome)
+    private void OnResponse(SayInGroup request, GroupOutcome? outcome)
     {
         // The node has either accepted the request (Done), or refused it so that it can safely be repeated.
         if (outcome is not (GroupOutcome.Done or GroupOutcome.Busy or GroupOutcome.TimedOut or GroupOutcome.NoQuorum))
@@ -93,11 +93,12 @@ internal sealed class CpgOutbox(CorosyncHandle handle, string group, ulong joinC
         {
             // After refusing a part, the node refuses all further parts of the message. So jump to the message's end,
             // and send an empty last part. Its refusal resets the offset below, and the message is later sent anew.
-            _offset = outcome == GroupOutcome.Done ? _offset + GroupItem.MaxContent : _queue.Peek().Content.Length;
+            _nextPartOffset =
+                outcome == GroupOutcome.Done ? _nextPartOffset + GroupItem.MaxContent : _queue.Peek().Content.Length;
         }
         else
         {
-            _offset = 0;
+            _nextPartOffset = 0;
             _wasRefused = outcome != GroupOutcome.Done;
             if (_wasRefused) return;
             for (var i = 0; i < request.Messages.Count; i++)

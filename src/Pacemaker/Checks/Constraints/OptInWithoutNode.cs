@@ -15,8 +15,9 @@ internal static class OptInWithoutNode
         if (model.FindOption("symmetric-cluster") is not { } symmetric || Written.IsTrue(symmetric)) return [];
 
         // A constraint on a member of a group or clone counts for the top-level resource that contains the member.
-        var admitted = model.Locations.Where(each => each.Location.Score >= 0).Select(each => each.Resource.Outermost);
-        return from resource in model.Resources.Where(each => each.Parent is null).Except(admitted)
+        var allowedResources =
+            model.Locations.Where(each => each.Location.Score >= 0).Select(each => each.Resource.Outermost);
+        return from resource in model.Resources.Where(each => each.Parent is null).Except(allowedResources)
                select Mistake.Error(
                        new(resource),
                        $"no constraint lets '{resource.Id}' run anywhere, and symmetric-cluster is false",

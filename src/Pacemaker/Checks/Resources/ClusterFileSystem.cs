@@ -6,9 +6,9 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal static class ClusterFileSystem
 {
-    public static Check Check { get; } = new("cluster-file-system", Find);
+    public static Check Check { get; } = new("cluster-file-system", FindMistakes);
 
-    private static IEnumerable<Mistake> Find(ClusterModel model)
+    private static IEnumerable<Mistake> FindMistakes(ClusterModel model)
     {
         var mounts = model.Primitives
             .Where(each => each is { Type: "Filesystem", IsCloned: true } && each.Parameter("fstype") == "gfs2")
@@ -18,7 +18,7 @@ internal static class ClusterFileSystem
             .Where(each => each is { Type: "controld" or "dlm" or "dlm.service", IsCloned: true }).ToList();
         // Pair each mount with whether the order constraints make its start wait for the start of any DLM.
         var mountsWithWaits = model.PlannedOrder.CheckWaits(mounts, each => new(dlms, "start", each, "start"));
-        foreach (var (mount, waits) in mountsWithWaits)
+        foreach (var (mount, waitsForDlm) in mountsWithWaits)
         {
             var site = new MistakeSite(mount);
             if (mount.Parameter("options")?.Split(',').Contains("lockproto=lock_nolock") == true)
@@ -29,7 +29,7 @@ internal static class ClusterFileSystem
                 yield return Mistake.Error(
                     site, $"'{mount.Id}' needs the kernel's DLM on each of its nodes",
                     "run ocf:pacemaker:controld as a clone");
-            else if (!waits)
+            else if (!waitsForDlm)
                 yield return Mistake.Warning(
                     site, $"no order makes '{mount.Id}' wait for '{dlms[0].Id}', so its start and its stop can fail",
                     "order its clone after that of the DLM, and colocate it with that");

@@ -16,33 +16,33 @@ internal static class UsedTwice
 
     private static IEnumerable<Mistake> Find(ClusterModel model) =>
         from exclusive in ExclusiveParameters
-        from sharers in model.Primitives.Where(each => each.Type == exclusive.Agent)
+        from resourcesWithSameValue in model.Primitives.Where(each => each.Type == exclusive.Agent)
             .GroupBy(each => each.Parameter(exclusive.Parameter))
-        where sharers.Key is not null
-        from pair in FindOverlaps([.. sharers])
+        where resourcesWithSameValue.Key is not null
+        from pair in FindOverlaps([.. resourcesWithSameValue])
         select Mistake.Error(
             new(pair.Second),
-            $"'{pair.Second.Id}' has the same {exclusive.Parameter} as '{pair.First.Id}': {sharers.Key}",
+            $"'{pair.Second.Id}' has the same {exclusive.Parameter} as '{pair.First.Id}': {resourcesWithSameValue.Key}",
             "use it in one resource, and bind others to that one with a colocation and an order");
 
     /// <summary>
     /// Pairs each resource with an earlier one that it overlaps. All of them name the same address, device or volume
     /// group. Different logical volumes of one group do not overlap, but each of them overlaps the whole group.
     /// </summary>
-    private static IEnumerable<(ModelResource First, ModelResource Second)> FindOverlaps(List<ModelResource> users)
+    private static IEnumerable<(ModelResource First, ModelResource Second)> FindOverlaps(List<ModelResource> resources)
     {
         // The key for a resource that names no logical volume, and so uses the whole volume group, device or address.
         const string wholeKey = "";
         var byVolume = new Dictionary<string, ModelResource>(StringComparer.Ordinal);
-        foreach (var user in users)
+        foreach (var resource in resources)
         {
-            var volume = user.Parameter("lvname") ?? wholeKey;
+            var volume = resource.Parameter("lvname") ?? wholeKey;
             // A resource that uses the whole overlaps every other, so pair it with the first of the list.
             var earlier = volume == wholeKey
-                ? users[0]
+                ? resources[0]
                 : byVolume.GetValueOrDefault(volume) ?? byVolume.GetValueOrDefault(wholeKey);
-            if (earlier is not null && earlier != user) yield return (earlier, user);
-            byVolume.TryAdd(volume, user);
+            if (earlier is not null && earlier != resource) yield return (earlier, resource);
+            byVolume.TryAdd(volume, resource);
         }
     }
 }

@@ -6,7 +6,7 @@ namespace Ocf.Real;
 /// <summary>Checks the parameters of a resource against its agent's meta-data.</summary>
 public static class ParameterCheck
 {
-    private static readonly string[] Booleans = ["true", "false", "yes", "no", "on", "off", "1", "0"];
+    private static readonly string[] BooleanSpellings = ["true", "false", "yes", "no", "on", "off", "1", "0"];
 
     /// <summary>Returns a message for each unknown or missing parameter, and for an unsupported API version.</summary>
     /// <param name="given">The parameters of the resource.</param>
@@ -80,7 +80,7 @@ public static class ParameterCheck
     {
         "integer" when !long.TryParse(value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out _) =>
             "a whole number",
-        "boolean" when !Booleans.Contains(value.ToLowerInvariant()) => "true or false",
+        "boolean" when !BooleanSpellings.Contains(value.ToLowerInvariant()) => "true or false",
         "select" when !parameter.Choices.Contains(value) => $"one of {string.Join(", ", parameter.Choices)}",
         _ => null,
     };

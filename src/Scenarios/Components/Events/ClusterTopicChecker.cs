@@ -51,11 +51,12 @@ internal sealed class ClusterTopicChecker(ITruth truth)
     public string? FindViolation(ReadEvents read, EventsTold response)
     {
         // The reader has asked for the events after number read.After, and the response covers those up to its Last.
-        var last = read.After;
+        var previousNumber = read.After;
         foreach (var next in response.Events)
         {
-            if (next.Number <= last) return $"is told event {next.Number} of '{read.Topic}' again or out of order";
-            last = next.Number;
+            if (next.Number <= previousNumber)
+                return $"is told event {next.Number} of '{read.Topic}' again or out of order";
+            previousNumber = next.Number;
             if (FindViolation(read.Topic, next) is { } violation) return violation;
         }
 

@@ -41,13 +41,13 @@ internal sealed class EventOrderChecker(IProgramTruth truth) : ClientChecker<Eve
         // Places has each topic of the read, with the number of the last event that the client has seen there (After).
         // The client must get an answer if the next event is known to exist. A reader of the cluster's topic of
         // incarnations must also get one if the last event that it has read is out of date.
-        var dueEvents =
+        var awaitedEvents =
             from position in read.Places
             where _texts.ContainsKey((position.Topic, position.After + 1))
                 || _clusterTopics.HasEvent(position.Topic, position.After + 1)
                 || _clusterTopics.IsIncarnationEventDue(read)
             select $"event {position.After + 1} of '{position.Topic}'";
-        return dueEvents.FirstOrDefault();
+        return awaitedEvents.FirstOrDefault();
     }
 
     protected override string? CheckMessage(User client, Message exchanged)

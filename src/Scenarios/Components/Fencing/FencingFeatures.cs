@@ -39,7 +39,7 @@ internal static class FencingFeatures
         })
         {
             // A cluster with all kinds of objects has options that may need fencing.
-            Fits = draft => !draft.HasAllObjects,
+            Fits = draft => !draft.HasAdvancedObjects,
             Excludes = FeaturesNeedingFencing,
         },
         new("storage fencing", OneIn: 8, draft => ReplaceDevices(draft, "id: san, agent: fence_scsi")),
@@ -52,13 +52,13 @@ internal static class FencingFeatures
         new("watchdogs", OneIn: 4, draft =>
             ReplaceDevices(draft, $"id: dog, agent: fence_watchdog, timeout: {DeviceTimeout(draft)}"))
         {
-            Fits = draft => !draft.IsPair,
+            Fits = draft => !draft.IsTwoNode,
             Excludes = ["a pair"],
         },
         // Not for a pair. Its fencing delay decides a race only if both nodes use the same kind of device.
         new("mixed kinds of fencing", OneIn: 4, MixDeviceKinds)
         {
-            Fits = draft => !draft.IsPair,
+            Fits = draft => !draft.IsTwoNode,
             Excludes = ["a pair"],
         },
         new("fencing levels", OneIn: 8, draft =>
@@ -76,7 +76,7 @@ internal static class FencingFeatures
         new("fencing by reboot", OneIn: 3, draft =>
         {
             draft.SetOnEach("fencing", "action", "reboot");
-            var requires = draft.OneOf("network", "fencing");
+            var requires = draft.ChooseOneOf("network", "fencing");
             draft.Add("resources", $"id: strict, agent: 'ocf:heartbeat:Dummy', meta: {{requires: {requires}}}");
         }),
         new("unreliable switches", OneIn: 8, draft =>
@@ -86,7 +86,7 @@ internal static class FencingFeatures
         })
         {
             // Not for a pair, where one node's retry could coincide with the other's first attempt.
-            Fits = draft => !draft.IsPair,
+            Fits = draft => !draft.IsTwoNode,
             Excludes = ["a pair"],
         },
         new("kdump", OneIn: 8, draft =>
@@ -96,7 +96,7 @@ internal static class FencingFeatures
         }),
         new("a fencing heuristic", OneIn: 16, draft =>
         {
-            var agent = draft.OneOf("'sim:power-switch'", "fence_scsi");
+            var agent = draft.ChooseOneOf("'sim:power-switch'", "fence_scsi");
             ReplaceDevices(draft, $"id: main, agent: {agent}", "id: ping, agent: fence_heuristics_ping");
             draft.Set("fencing-topology", "{all: [[main, ping]]}");
         }),
@@ -117,29 +117,29 @@ internal static class FencingFeatures
         },
         new("random fencing delays", OneIn: 8, draft =>
         {
-            draft.SetOnEach("fencing", "delay-max", draft.OneOf("1s", "3s"));
-            draft.SetOnEach("fencing", "target-delay", $"{{{draft.OneOf(draft.Members)}: 2s}}");
+            draft.SetOnEach("fencing", "delay-max", draft.ChooseOneOf("1s", "3s"));
+            draft.SetOnEach("fencing", "target-delay", $"{{{draft.ChooseOneOf(draft.Members)}: 2s}}");
         })
         {
             // Not for a pair, whose nodes could both pick the same delay.
-            Fits = draft => !draft.IsPair,
+            Fits = draft => !draft.IsTwoNode,
             Excludes = ["a pair"],
         },
         new("a pair without a fencing delay", OneIn: 4, draft => draft.SetOnEach("fencing", "delay", "{}"))
         {
-            IsLate = true, Fits = draft => draft.IsPair,
+            IsLate = true, Fits = draft => draft.IsTwoNode,
             Excludes = ["watchdogs", "mixed kinds of fencing", "random fencing delays"],
         },
         new("links that stay lossy", OneIn: 24, draft => draft.AddStep(
-            $"at: 20s, for: 60s..100s, link: {{from: {draft.OneOf(draft.Members)}, both-ways: true, loss: 35%}}"))
+            $"at: 20s, for: 60s..100s, link: {{from: {draft.ChooseOneOf(draft.Members)}, both-ways: true, loss: 35%}}"))
         {
             IsLate = true, Fits = draft => draft.MayChooseFaults && draft.Members.Length > 1 && !IsUnfenced(draft),
             Excludes = ["no fencing", "a cluster at rest"],
         },
         new("a leave beside a node that returns", OneIn: 12, draft =>
         {
-            var first = draft.OneOf(draft.Members);
-            var second = draft.OneOf([.. draft.Members.Except([first])]);
+            var first = draft.ChooseOneOf(draft.Members);
+            var second = draft.ChooseOneOf([.. draft.Members.Except([first])]);
             draft.AddStep($"at: 8s, restart: {{node: {first}, down-for: 3s, join-timeout: 20s}}");
             draft.AddStep($"at: 10s..13s, restart: {{node: {second}, down-for: 1s..10s, join-timeout: 20s}}");
         })
@@ -149,7 +149,7 @@ internal static class FencingFeatures
         },
         new("changes of fence devices", OneIn: 5, AddDeviceChange),
         new("a node that an agent terminates", OneIn: 16, draft =>
-            draft.AddStep($"at: 5s..25s, for: 5s..10s, terminate: {draft.OneOf(draft.Nodes)}"))
+            draft.AddStep($"at: 5s..25s, for: 5s..10s, terminate: {draft.ChooseOneOf(draft.Nodes)}"))
         {
             Excludes = ["no fencing", "an upgrade", "an upgrade by clean restarts"],
         },
@@ -175,17 +175,17 @@ internal static class FencingFeatures
                 $"id: candidates, kind: state-holder, clients: 9, keys: 2, think: 500ms..3s, until: "
                 + $"{ScenarioDraft.WorkloadEnd}");
             foreach (var at in (string[])["3s..5s", "15s..17s", "27s..29s"])
-                draft.AddStep($"at: {at}, for: 5s..10s, unplug: {draft.OneOf(draft.Members)}");
+                draft.AddStep($"at: {at}, for: 5s..10s, unplug: {draft.ChooseOneOf(draft.Members)}");
         })
         {
             IsLate = true,
             Fits = draft => IsUnfenced(draft) && draft.Members.Length > 2,
-            Excludes = ["failover without fencing", "a pair", .. FeaturesWithFencing],
+            Excludes = ["failover without fencing", "a pair", .. FeaturesIncompatibleWithNoFencing],
         },
     ];
 
     /// <summary>The names of the features that need fencing, or configure a kind of it.</summary>
-    private static string[] FeaturesWithFencing =>
+    private static string[] FeaturesIncompatibleWithNoFencing =>
         // Skip(1) leaves out "no fencing".
         [.. FeaturesNeedingFencing, "startup-fencing", .. FencingKinds.Skip(1).Select(each => each.Name)];
 
@@ -201,7 +201,7 @@ internal static class FencingFeatures
         {
             IsLate = true,
             Fits = IsUnfenced,
-            Excludes = [.. excludes, .. FeaturesWithFencing, "a cluster at rest"],
+            Excludes = [.. excludes, .. FeaturesIncompatibleWithNoFencing, "a cluster at rest"],
         };
 
     /// <summary>
@@ -213,14 +213,16 @@ internal static class FencingFeatures
         string[] selfResetAgents =
             [$"fence_watchdog, timeout: {DeviceTimeout(draft)}", $"fence_poison_pill, timeout: {DeviceTimeout(draft)}"];
         // "fallback" is listed repeatedly to make it more likely. "by node" needs at least two nodes.
-        var layout = draft.OneOf("fallback", "fallback", "together", draft.Nodes.Length > 1 ? "by node" : "fallback");
-        var first = draft.OneOf(externalAgents);
+        var layout =
+            draft.ChooseOneOf("fallback", "fallback", "together", draft.Nodes.Length > 1 ? "by node" : "fallback");
+        var first = draft.ChooseOneOf(externalAgents);
         // A device by which a node resets itself never shares a level with another device.
-        var second = draft.OneOf([.. externalAgents.Except([first]), .. layout == "together" ? [] : selfResetAgents]);
+        var second =
+            draft.ChooseOneOf([.. externalAgents.Except([first]), .. layout == "together" ? [] : selfResetAgents]);
         if (layout == "by node")
         {
-            var singledOutNode = draft.OneOf(draft.Nodes);
-            var usesFirstAgentForOneNode = draft.OneOf("one", "most") == "one";
+            var singledOutNode = draft.ChooseOneOf(draft.Nodes);
+            var usesFirstAgentForOneNode = draft.ChooseOneOf("one", "most") == "one";
             var (singledOutAgent, otherAgent) = usesFirstAgentForOneNode ? (first, second) : (second, first);
             ReplaceDevices(
                 draft, $"id: first, agent: {singledOutAgent}, targets: [{singledOutNode}]",
@@ -246,14 +248,15 @@ internal static class FencingFeatures
         var change = $"timeout: {(draft.GetSetting("timing", "token") == "5s" ? 80 : 40)}s";
         // "dog" and "pill" are the ids that the features above give a watchdog and a poison pill. A pair gets no spare,
         // because its fencing delay decides a race only if both nodes use the same kind of device.
-        if (devices.Length == 1 && !draft.IsPair && lastDevice.TextOf("id") is "dog" or "pill")
+        if (devices.Length == 1 && !draft.IsTwoNode && lastDevice.TextOf("id") is "dog" or "pill")
         {
             draft.Add("fencing", "id: spare, agent: 'sim:power-switch'");
-            change = draft.OneOf(change, "targets: []", "targets: []", $"targets: [{draft.OneOf(draft.Members)}]");
+            change = draft.ChooseOneOf(
+                change, "targets: []", "targets: []", $"targets: [{draft.ChooseOneOf(draft.Members)}]");
         }
 
         var step = $"reconfigure: {{fencing: [{{id: {lastDevice.TextOf("id")}, {change}}}]}}";
-        draft.AddStep($"at: {draft.OneOf("0s", "3s..20s", "3s..20s")}, for: 5s..20s, {step}");
+        draft.AddStep($"at: {draft.ChooseOneOf("0s", "3s..20s", "3s..20s")}, for: 5s..20s, {step}");
     }
 
     /// <summary>
@@ -271,6 +274,6 @@ internal static class FencingFeatures
     {
         draft.Set("fencing", "[]");
         foreach (var device in devices) draft.Add("fencing", device);
-        if (draft.IsPair) draft.SetOnEach("fencing", "delay", $"{{{draft.OneOf(draft.Members)}: 6s}}");
+        if (draft.IsTwoNode) draft.SetOnEach("fencing", "delay", $"{{{draft.ChooseOneOf(draft.Members)}: 6s}}");
     }
 }

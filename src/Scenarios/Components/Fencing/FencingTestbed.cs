@@ -52,7 +52,9 @@ public static class FencingTestbed
         "how many times a node was fenced in a run",
         static truth => [truth.Fencing.Entries.Count(entry => entry.Kind == FencingKind.Cut)]);
 
-    /// <summary>Everything that fencing contributes to test runs, in the form in which the testbed registers it.</summary>
+    /// <summary>
+    /// Everything that fencing contributes to test runs, in the form in which the testbed registers it.
+    /// </summary>
     public static TestbedSlice Slice { get; } = new("fencing")
     {
         Features = FencingFeatures.All,

@@ -28,7 +28,7 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
     private readonly NodeSet[] _reportedOff = new NodeSet[truth.Cluster.Nodes.Count];
 
     // By requester: the targets that it has requested to fence again, although they were reported off.
-    private readonly NodeSet[] _repeating = new NodeSet[truth.Cluster.Nodes.Count];
+    private readonly NodeSet[] _repetitionRequested = new NodeSet[truth.Cluster.Nodes.Count];
 
     // By requester: the targets for which that repetition has been answered, so that no further one is allowed.
     private readonly NodeSet[] _repetitionAnswered = new NodeSet[truth.Cluster.Nodes.Count];
@@ -93,7 +93,7 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
         // The exemption covers a repetition, unless the one allowed repetition has been answered already.
         if ((isRepetition || hasUsedUpRepetition) && !FencedOnceMoreExemption.Excuses(truth, hasUsedUpRepetition))
             return $"{requester} has {target} fenced again and again, though it was told that {target} is off";
-        if (isRepetition) _repeating[entry.By.Index] += entry.Target;
+        if (isRepetition) _repetitionRequested[entry.By.Index] += entry.Target;
         return CheckCause(entry, requester, target);
     }
 
@@ -138,7 +138,7 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
                 return null;
             return $"{requester} has {target} fenced, which had no fault, while too few others were running";
         }
-        var isExempt = _lossyLink.Excuses(entry.Target)
+        var isExempt = _lossyLink.TryExcuseFencing(entry.Target)
             || NotAdmittedExemption.ExcusesFencing(truth, _causes.Nodes, entry.Target)
             || DegradedMemberExemption.ExcusesAbsence(truth, entry, decidedAt);
         if (isExempt) return null;
@@ -153,11 +153,12 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
     /// </summary>
     private long GetDecisionTime(FencingEntry entry)
     {
-        if (truth.FencingDecidedAt(entry.Target) is not { } at || IsTargetInRequesterView(entry)) return truth.Now;
+        if (truth.FencingDecidedAt(entry.Target) is not { } decidedAt || IsTargetInRequesterView(entry))
+            return truth.Now;
         var requestsSinceDecision = truth.Fencing.Entries.Count(
-            each => each.Kind == FencingKind.Asked && each.Target == entry.Target && each.Time >= at);
+            each => each.Kind == FencingKind.Asked && each.Target == entry.Target && each.Time >= decidedAt);
         var deviceCount = truth.Cluster.Fencing.Count(each => !each.IsHeuristic && each.Targets.Contains(entry.Target));
-        return requestsSinceDecision <= deviceCount ? at : truth.Now;
+        return requestsSinceDecision <= deviceCount ? decidedAt : truth.Now;
     }
 
     /// <summary>
@@ -210,10 +211,10 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
         var target = entry.Target.Index;
         // The fencing is mutual if the target has fenced the requester before, and the requester is still off. A slow
         // device may only now execute the request of an earlier incarnation, which does not count.
-        var incarnation = truth.LifeOf(entry.By);
+        var requesterIncarnation = truth.LifeOf(entry.By);
         var incarnationAtRequest = entry.ByLife;
-        var isRequesterStillOff = _fencedIncarnations[requester] == incarnation
-            && incarnationAtRequest == incarnation
+        var isRequesterStillOff = _fencedIncarnations[requester] == requesterIncarnation
+            && incarnationAtRequest == requesterIncarnation
             && !truth.HasPower(entry.By);
         var isMutual = isRequesterStillOff && _fencedBy[requester] == entry.Target;
         _fencedIncarnations[target] = truth.LifeOf(entry.Target);
@@ -240,7 +241,7 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
 
         // While the target is still in the requester's view, this report says nothing about the next view.
         if (truth.ViewOf(entry.By)?.Contains(entry.Target) == true) return null;
-        if (_repeating[requester].Contains(entry.Target)) _repetitionAnswered[requester] += entry.Target;
+        if (_repetitionRequested[requester].Contains(entry.Target)) _repetitionAnswered[requester] += entry.Target;
         _reportedOff[requester] += entry.Target;
         return null;
     }
@@ -263,7 +264,7 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
     private void ForgetReports(int requester, NodeId target)
     {
         _reportedOff[requester] -= target;
-        _repeating[requester] -= target;
+        _repetitionRequested[requester] -= target;
         _repetitionAnswered[requester] -= target;
     }
 }

@@ -31,9 +31,9 @@ internal sealed class ViewAgreementChecker(ITruth truth) : IChecker
 
     // By node: its last view, and its incarnation, disk and protocol level at that time.
     private readonly ViewId[] _lastViewIds = new ViewId[truth.Cluster.Nodes.Count];
-    private readonly int[] _incarnations = new int[truth.Cluster.Nodes.Count];
-    private readonly int[] _disks = new int[truth.Cluster.Nodes.Count];
-    private readonly int[] _levels = new int[truth.Cluster.Nodes.Count];
+    private readonly int[] _lastIncarnations = new int[truth.Cluster.Nodes.Count];
+    private readonly int[] _lastDiskNumbers = new int[truth.Cluster.Nodes.Count];
+    private readonly int[] _lastLevels = new int[truth.Cluster.Nodes.Count];
 
     // The protocol level and members of the cluster's last founding: a quorate view whose members all had empty disks.
     private (int Level, NodeSet By) _lastFounding;
@@ -57,20 +57,20 @@ internal sealed class ViewAgreementChecker(ITruth truth) : IChecker
         if (!view.Contains(node)) return $"{name} installs {view}, of which it is no member";
 
         ref var lastViewId = ref _lastViewIds[node.Index];
-        var disk = DiskOf(node, view);
-        if (_disks[node.Index] != disk)
+        var disk = GetDiskNumber(node, view);
+        if (_lastDiskNumbers[node.Index] != disk)
         {
             // The node's disk was replaced, so it cannot remember its earlier views.
             lastViewId = ViewId.None;
-            _levels[node.Index] = 0;
+            _lastLevels[node.Index] = 0;
         }
-        _disks[node.Index] = disk;
+        _lastDiskNumbers[node.Index] = disk;
         var order = view.Id.CompareTo(lastViewId);
-        var isReinstalledAfterRestart = order == 0 && _incarnations[node.Index] != incarnation;
+        var isReinstalledAfterRestart = order == 0 && _lastIncarnations[node.Index] != incarnation;
         if (order < 0 || isReinstalledAfterRestart)
             return $"{name} installs {view} after view {lastViewId}";
         lastViewId = view.Id;
-        _incarnations[node.Index] = incarnation;
+        _lastIncarnations[node.Index] = incarnation;
         if (CheckProtocolLevel(node, view) is { } violation) return violation;
         for (var i = 0; i < view.Members.Count; i++)
         {
@@ -82,7 +82,7 @@ internal sealed class ViewAgreementChecker(ITruth truth) : IChecker
         }
 
         // Compare the view with the first one that any node installed under the same id and founder's disk.
-        var id = (view.Id, DiskOf(view.Id.Founder, view));
+        var id = (view.Id, GetDiskNumber(view.Id.Founder, view));
         if (!_firstInstalledViews.TryGetValue(id, out var firstInstalled))
         {
             if (_firstInstalledViews.Count < MaxViews) _firstInstalledViews.Add(id, view);
@@ -97,7 +97,7 @@ internal sealed class ViewAgreementChecker(ITruth truth) : IChecker
     /// <summary>Checks that the node's protocol level has not decreased, and that the other nodes support it.</summary>
     private string? CheckProtocolLevel(NodeId node, View view)
     {
-        ref var lastLevel = ref _levels[node.Index];
+        ref var lastLevel = ref _lastLevels[node.Index];
         if (view.Level < lastLevel)
             return $"{truth.Cluster.NameOf(node)} installs {view} at protocol level {view.Level} after "
                 + $"level {lastLevel}";
@@ -124,5 +124,5 @@ internal sealed class ViewAgreementChecker(ITruth truth) : IChecker
             || FoundedAnewExemption.ExcusesUnsupportedLevel(truth, view, node, _lastFounding));
 
     /// <summary>Returns the number of the disk that the member had in its incarnation in this view.</summary>
-    private int DiskOf(NodeId member, View view) => truth.DiskOf(member, view.IncarnationOf(member));
+    private int GetDiskNumber(NodeId member, View view) => truth.DiskOf(member, view.IncarnationOf(member));
 }

@@ -41,7 +41,7 @@ internal sealed class GroupOrderChecker(IExactTruth truth) : IChecker
             switch (nodeEvent)
             {
                 case OrderBegun begun:
-                    RecordView(node, begun);
+                    ReportViewToJudge(node, begun);
                     break;
                 case ItemsSent sent:
                     foreach (var item in sent.Items)
@@ -83,7 +83,7 @@ internal sealed class GroupOrderChecker(IExactTruth truth) : IChecker
     }
 
     /// <summary>Reports a node's new view to the judge, after the end of its previous incarnation, if any.</summary>
-    private void RecordView(NodeId node, OrderBegun begun)
+    private void ReportViewToJudge(NodeId node, OrderBegun begun)
     {
         var view = begun.View;
         var name = FormatIncarnation(node, view.IncarnationOf(node));

@@ -31,7 +31,7 @@ internal sealed class GroupQuorumChecker(IExactTruth truth) : IChecker
     private readonly OrderedDictionary<object, Member> _members = [];
 
     // Predicts the quorum of groups that use dynamic voting (the rule LastView).
-    private readonly PrimaryHistory _primaries = new(truth);
+    private readonly PrimaryHistory _dynamicVotingHistory = new(truth);
     private List<Difference> _differences = [];
 
     public Aspect Judges => Aspect.Raised | Aspect.Views | Aspect.Machines | Aspect.Scenario;
@@ -41,7 +41,7 @@ internal sealed class GroupQuorumChecker(IExactTruth truth) : IChecker
     /// <summary>Returns a description of the first violation in the present state, or null if there is none.</summary>
     public string? Look()
     {
-        var hasChanged = _primaries.Update();
+        var hasChanged = _dynamicVotingHistory.Update();
         // A ProgramTalked event carries one request or answer (What) of one client (Program).
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
             if (truth.NewlyRaised[i] is (var node, ProgramTalked exchange))
@@ -133,7 +133,7 @@ internal sealed class GroupQuorumChecker(IExactTruth truth) : IChecker
         {
             GroupQuorumRule.Cluster => isQuorate,
             GroupQuorumRule.Majority => VoteMajority.CountVoteMargin(nodes, truth.Nodes, truth.VotesOf(view)) > 0,
-            GroupQuorumRule.LastView => _primaries.GetExpectedQuorum(group, nodes),
+            GroupQuorumRule.LastView => _dynamicVotingHistory.GetExpectedQuorum(group, nodes),
             // The group lists its own sets of nodes, and any complete set gives quorum.
             GroupQuorumRule.Sets => rules.Own?.Sets.Any(nodes.Contains) == true,
             _ => null,

@@ -43,7 +43,7 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth w
     /// <summary>Returns the true value of each fact. Called at the moment of a request.</summary>
     public IReadOnlyDictionary<string, object?> ReadTruth() =>
         ListQueries().ToDictionary(
-            each => each.Text, each => Evaluate(LiveFacts.All[each.Fact], each.BuildArguments(each.Resource)));
+            each => each.Text, each => Evaluate(LiveFacts.All[each.FactIndex], each.BuildArguments(each.Resource)));
 
     /// <summary>Compares a node's snapshot with the ground truth, and records the first difference.</summary>
     /// <param name="queriedNode">The node that has answered the request.</param>
@@ -62,9 +62,10 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth w
             // The queried node's cluster file may lack the resource or the node that the query is about.
             if (isAboutResource && snapshotResourceIndex < 0) continue;
             if (query.Node is { } node && snapshot.Status.Nodes.All(each => each.Number != node.Index)) continue;
-            var actual = Evaluate(LiveFacts.All[query.Fact], query.BuildArguments(query.Resource));
+            var actual = Evaluate(LiveFacts.All[query.FactIndex], query.BuildArguments(query.Resource));
             // A fact that the node reports as unknown, without bounds, is never wrong.
-            if (Evaluate(snapshotFacts[query.Fact], query.BuildArguments(snapshotResourceIndex)) is not { } reported)
+            if (Evaluate(snapshotFacts[query.FactIndex], query.BuildArguments(snapshotResourceIndex))
+                is not { } reported)
                 continue;
             var hasChangedSinceRequest = !Equals(actual, truthAtRequest.GetValueOrDefault(query.Text));
             if (hasChangedSinceRequest) continue;
@@ -129,7 +130,7 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth w
         // CreateNode builds the node of an expression tree that calls the fact. It is unrelated to a cluster's nodes.
         return fact.CreateNode(arguments, "") switch
         {
-            BooleanNode holds => holds.Holds(scope),
+            BooleanNode boolean => boolean.Holds(scope),
             NumberNode number => (object?)number.Value(scope) ?? number.Bounds(scope),
             NodesNode nodes => (object?)nodes.Value(scope) ?? nodes.Bounds(scope),
             var other => throw new InvariantViolation($"{fact.Name} makes a {other.GetType().Name}"),
@@ -140,14 +141,14 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth w
     {
         NodeSet nodes => $"[{truth.Cluster.NamesOf(nodes)}]",
         NodeBounds bounds => $"between {FormatValue(bounds.Certain)} and {FormatValue(bounds.Possible)}",
-        bool holds => holds ? "true" : "false",
+        bool boolean => boolean ? "true" : "false",
         _ => $"{value ?? "undefined"}",
     };
 
     /// <summary>One fact, applied to a particular node and resource.</summary>
-    /// <param name="Fact">The fact's index, which is the same in <c>LiveFacts</c> and <c>StatusFacts</c>.</param>
+    /// <param name="FactIndex">The fact's index, which is the same in <c>LiveFacts</c> and <c>StatusFacts</c>.</param>
     /// <param name="Resource">The resource's index in the ground truth; negative for none.</param>
-    private sealed record FactQuery(int Fact, string Name, NodeId? Node, int Resource, string Text)
+    private sealed record FactQuery(int FactIndex, string Name, NodeId? Node, int Resource, string Text)
     {
         /// <summary>Builds the arguments of the fact: its node and its resource, if it has them.</summary>
         /// <param name="resource">

@@ -7,8 +7,8 @@ namespace Ocf.Scenarios;
 /// generated scenarios, and adds steps, written in YAML, to the scenario's draft.
 /// </summary>
 /// <remarks>
-/// A member is a node that is not remote, and <c>g1</c> is a resource group of the generated cluster. <c>OneOf</c>
-/// draws at random, so an item that is listed twice is twice as likely.
+/// A member is a node that is not remote, and <c>g1</c> is a resource group of the generated cluster.
+/// <c>ChooseOneOf</c> draws at random, so an item that is listed twice is twice as likely.
 /// </remarks>
 internal static class OperatorFeatures
 {
@@ -18,9 +18,9 @@ internal static class OperatorFeatures
             draft.AddStep("at: 4s, for: 30s, chaos: {mean-gap: 4s, mix: operators, then: nothing}")),
         new("commands that are taken back", OneIn: 12, draft =>
         {
-            var node = draft.OneOf(draft.Members);
+            var node = draft.ChooseOneOf(draft.Members);
             draft.AddStep($"at: 4s..15s, standby: {node}");
-            draft.AddStep($"at: 4s..15s, move: {{resource: g1, to: {draft.OneOf(draft.Members)}}}");
+            draft.AddStep($"at: 4s..15s, move: {{resource: g1, to: {draft.ChooseOneOf(draft.Members)}}}");
             draft.AddStep($"at: 15s..35s, unstandby: {node}");
             draft.AddStep("at: 15s..35s, unmove: g1");
             draft.AddStep("at: 15s..35s, heal: all");
@@ -37,46 +37,47 @@ internal static class OperatorFeatures
             draft.AddStep("at: 4s, for: 30s, chaos: {mean-gap: 8s, mix: [set-parameter], then: nothing}")),
         new("a client that dies in an update", OneIn: 12, draft =>
         {
-            var startSecond = draft.OneOf("6", "14", "25");
+            var startSecond = draft.ChooseOneOf("6", "14", "25");
             draft.AddStep($"at: {startSecond}s, edit: property set batch-limit=2");
             // The client is killed within 10 ms of the edit: "6s..6010ms", for example.
             draft.AddStep($"at: {startSecond}s..{startSecond}010ms, kill-client: config");
         }),
         new("a restart under maintenance", OneIn: 6, RestartUnderMaintenance),
         new("a stop of the cluster", OneIn: 12, draft => draft.AddStep(
-            $"at: 5s..25s, for: 3s..15s, cluster-stop: {draft.OneOf(draft.Members)}")),
+            $"at: 5s..25s, for: 3s..15s, cluster-stop: {draft.ChooseOneOf(draft.Members)}")),
         new("a removed node", OneIn: 6, RemoveNode)
         {
             Fits = CanRemoveNode,
             Excludes = ["routers", "an opt-in cluster"],
         },
-        new("a key rotation", OneIn: 8, draft => AddProcedure(draft, $"rotate-key: {draft.OneOf(draft.Members)}")),
+        new("a key rotation", OneIn: 8, draft =>
+            AddProcedure(draft, $"rotate-key: {draft.ChooseOneOf(draft.Members)}")),
     ];
 
     /// <summary>
     /// Returns whether the cluster has a node to spare, and no location constraint, which might name that node.
     /// </summary>
     private static bool CanRemoveNode(ScenarioDraft draft) =>
-        (draft.Members.Length > 2 || draft.IsPair || draft.HasRemotes)
+        (draft.Members.Length > 2 || draft.IsTwoNode || draft.HasRemotes)
         && !draft.Cluster.ItemsOf("constraints").Any(each => (each as YamlMapping)?.Find("location") != null);
 
     /// <summary>Restarts a node under maintenance. The maintenance may end before or after the node is back.</summary>
     private static void RestartUnderMaintenance(ScenarioDraft draft)
     {
-        var node = draft.OneOf(draft.OneOf(draft.Nodes), draft.Members[0], "all");
+        var node = draft.ChooseOneOf(draft.ChooseOneOf(draft.Nodes), draft.Members[0], "all");
         draft.AddStep($"at: 4s..8s, for: 5s..30s, maintenance: {node}");
-        var downtime = draft.OneOf("100ms..3s", "3s..50s");
+        var downtime = draft.ChooseOneOf("100ms..3s", "3s..50s");
         draft.AddStep($"at: 8s..14s, restart: {{node: {node}, down-for: {downtime}, join-timeout: 60s}}");
     }
 
     /// <summary>Adds a step that starts a procedure. Its client then waits, cancels the procedure or dies.</summary>
     private static void AddProcedure(ScenarioDraft draft, string step)
     {
-        var startSecond = draft.OneOf("2", "3", "6", "14");
+        var startSecond = draft.ChooseOneOf("2", "3", "6", "14");
         draft.AddStep($"at: {startSecond}s, {step}");
         // Up to 900 ms later: "6s..6900ms", for example.
         var shortlyAfterStart = $"{startSecond}s..{startSecond}900ms";
-        var clientBehaviour = draft.OneOf("waits", "cancels", "dies");
+        var clientBehaviour = draft.ChooseOneOf("waits", "cancels", "dies");
         if (clientBehaviour == "dies") draft.AddStep($"at: {shortlyAfterStart}, kill-client: config");
         if (clientBehaviour == "cancels")
             draft.AddStep($"at: {shortlyAfterStart}, cancel-procedure: {draft.Members[0]}");
@@ -90,16 +91,16 @@ internal static class OperatorFeatures
         // The draft lists the members first, then the remote nodes. The first member is not chosen here. If there are
         // only two members and they are not configured as a pair, the second must stay too.
         // Index 2 is then that of the first remote node.
-        var firstRemovableIndex = draft.Members.Length == 2 && !draft.IsPair ? 2 : 1;
-        var node = draft.OneOf(draft.Nodes.AsSpan(firstRemovableIndex));
-        if (draft.OneOf("by a file", "by commands", "by commands") == "by commands")
+        var firstRemovableIndex = draft.Members.Length == 2 && !draft.IsTwoNode ? 2 : 1;
+        var node = draft.ChooseOneOf(draft.Nodes.AsSpan(firstRemovableIndex));
+        if (draft.ChooseOneOf("by a file", "by commands", "by commands") == "by commands")
         {
             AddProcedure(draft, $"for: 5s..20s, remove-node: {node}");
 
             // The end of the step's 'for' adds the node back. Add it once more, in case that addition was refused. If
             // it was not, this tests a repeated addition.
             draft.AddStep($"at: 36s..40s, add-node: {node}");
-            if (draft.Members.Length > 2 && draft.OneOf("one", "one", "two") == "two")
+            if (draft.Members.Length > 2 && draft.ChooseOneOf("one", "one", "two") == "two")
                 AddProcedure(draft, $"for: 5s..20s, remove-node: {draft.Members[0]}");
             return;
         }
@@ -109,7 +110,7 @@ internal static class OperatorFeatures
             && draft.Members.All(each => each == node || draft.GetNodeSetting(each, "votes") is "" or "1")
             && draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>()
                 .All(device => device.TextOf("agent") != FencingDevice.WatchdogAgent);
-        var twoNodeOption = canBecomePair ? $", two-node: {draft.OneOf("true", "true", "false")}" : "";
+        var twoNodeOption = canBecomePair ? $", two-node: {draft.ChooseOneOf("true", "true", "false")}" : "";
         draft.AddStep($"at: 3s..15s, for: 5s..20s, reconfigure: {{without: [{node}]{twoNodeOption}}}");
     }
 }

@@ -59,8 +59,8 @@ internal sealed class VacantEntryChecker(IExactTruth truth)
     private bool IsWaitingForVacantEntry(NodeId node, string key)
     {
         var holders = truth.Holders.GetValueOrDefault(key) ?? [];
-        var hasFreePlace = holders.Count < HolderKeys.GetMaxHolders(key);
-        if (!hasFreePlace) return false;
+        var isVacant = holders.Count < HolderKeys.GetMaxHolders(key);
+        if (!isVacant) return false;
 
         // The candidates include the holders, so a client on this node waits if the node has more candidates.
         var holdersOnNode = holders.Count(each => each.Node == node);

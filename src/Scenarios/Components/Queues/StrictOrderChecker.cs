@@ -10,7 +10,7 @@ internal sealed class StrictOrderChecker
 {
     // The texts of the strict messages. A message has no number yet when it is put, so its text identifies it.
     private readonly HashSet<string> _strictTexts = [];
-    private readonly HashSet<ulong> _retried = [];
+    private readonly HashSet<ulong> _retriedNumbers = [];
     private readonly List<(string Queue, QueuedMessage Message)> _deliveries = [];
 
     public void OnPut(PutWithOrder put)
@@ -24,7 +24,7 @@ internal sealed class StrictOrderChecker
     /// </summary>
     public void OnEditRequested(EditQueue edit)
     {
-        if (edit.Retries) _retried.Add(edit.Number);
+        if (edit.Retries) _retriedNumbers.Add(edit.Number);
     }
 
     /// <summary>
@@ -49,6 +49,6 @@ internal sealed class StrictOrderChecker
         var isQueuedBehind = later.Number > earlier.Number && later.Priority >= earlier.Priority;
         var isDeliveredNoLater = later.Token <= earlier.Token;
         if (!isQueuedBehind || !isDeliveredNoLater) return false;
-        return _strictTexts.Contains(earlier.Text) && !_retried.Contains(earlier.Number);
+        return _strictTexts.Contains(earlier.Text) && !_retriedNumbers.Contains(earlier.Number);
     }
 }

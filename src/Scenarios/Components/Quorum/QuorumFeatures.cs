@@ -23,6 +23,6 @@ internal static class QuorumFeatures
             cluster => cluster.Properties.NoQuorumPolicy is NoQuorumPolicy.Freeze or NoQuorumPolicy.Demote),
         // A cluster with all kinds of object has options that may need fencing and quorum, so it always gets "demote".
         new("no-quorum-policy", OneIn: 10, draft => draft.SetProperty(
-            "no-quorum-policy", draft.HasAllObjects ? "demote" : draft.OneOf("demote", "fence", "ignore"))),
+            "no-quorum-policy", draft.HasAdvancedObjects ? "demote" : draft.ChooseOneOf("demote", "fence", "ignore"))),
     ];
 }

@@ -5,8 +5,8 @@ namespace Ocf.Scenarios;
 /// </summary>
 /// <remarks>
 /// Each feature is drawn for one in <c>OneIn</c> scenarios that it fits, and is never combined with the features that
-/// it excludes by name. Steps from 120 s on run after the swarm's random faults. <c>OneOf</c> draws at random, so an
-/// item that is listed twice is twice as likely.
+/// it excludes by name. Steps from 120 s on run after the swarm's random faults. <c>ChooseOneOf</c> draws at random, so
+/// an item that is listed twice is twice as likely.
 /// </remarks>
 internal static class QuorumRuleFeatures
 {
@@ -104,25 +104,25 @@ internal static class QuorumRuleFeatures
         + (draft.GetSetting("quorum", "wait-for-all") == "true" ? ", wait-for-all: true" : "") + "}";
 
     private static string DrawAutoTieBreaker(ScenarioDraft draft) => "auto-tie-breaker: true, auto-tie-breaker-node: "
-        + draft.OneOf("lowest", "highest", $"[{string.Join(", ", ShuffleMembers(draft).Take(2))}]");
+        + draft.ChooseOneOf("lowest", "highest", $"[{string.Join(", ", ShuffleMembers(draft).Take(2))}]");
 
     private static string DrawLastManStanding(ScenarioDraft draft) =>
-        $"last-man-standing: true, last-man-standing-window: {draft.OneOf("200ms", "2s", "10s")}"
-        + draft.OneOf("", $", {DrawAutoTieBreaker(draft)}");
+        $"last-man-standing: true, last-man-standing-window: {draft.ChooseOneOf("200ms", "2s", "10s")}"
+        + draft.ChooseOneOf("", $", {DrawAutoTieBreaker(draft)}");
 
     private static string DrawArbiter(ScenarioDraft draft, string algorithm) =>
-        $"device: {{host: {draft.OneOf("judge", "judge", "umpire")}, algorithm: {algorithm}, "
+        $"device: {{host: {draft.ChooseOneOf("judge", "judge", "umpire")}, algorithm: {algorithm}, "
         + $"{DrawWitnessOptions(draft)}}}";
 
     private static string DrawQuorumDisk(ScenarioDraft draft) =>
-        $"disk: {{device: {draft.OneOf("/dev/qa", "/dev/qb", "[/dev/qa, /dev/qb, /dev/qc]")}, "
+        $"disk: {{device: {draft.ChooseOneOf("/dev/qa", "/dev/qb", "[/dev/qa, /dev/qb, /dev/qc]")}, "
         + $"{DrawWitnessOptions(draft)}}}";
 
     private static string DrawWitnessOptions(ScenarioDraft draft) =>
-        $"tie-breaker: {draft.OneOf("lowest", "highest", draft.OneOf(draft.Members))}, "
-        + $"timeout: {draft.OneOf("2s", "10s")}" + draft.OneOf(
+        $"tie-breaker: {draft.ChooseOneOf("lowest", "highest", draft.ChooseOneOf(draft.Members))}, "
+        + $"timeout: {draft.ChooseOneOf("2s", "10s")}" + draft.ChooseOneOf(
             "",
-            $", heuristics: {{mode: {draft.OneOf("on", "sync", "off")}, timeout: 1s, interval: 5s, "
+            $", heuristics: {{mode: {draft.ChooseOneOf("on", "sync", "off")}, timeout: 1s, interval: 5s, "
             + "exec: {uplink: /bin/true}}");
 
     /// <summary>
@@ -135,12 +135,14 @@ internal static class QuorumRuleFeatures
             draft.Members.Length == 2 && draft.Members.All(node => draft.GetNodeSetting(node, "votes") == "")
             && draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>().All(IsFitForPair);
         // "{}" is an empty quorum section, which means a plain majority.
-        var otherSection =
-            draft.OneOf([.. Rules.Where(rule => rule.Fits(draft)).Select(rule => FormatQuorumSection(draft, rule))]);
+        var drawnRuleSection =
+            draft.ChooseOneOf(
+                [.. Rules.Where(rule => rule.Fits(draft)).Select(rule => FormatQuorumSection(draft, rule))]);
         var nextQuorumSection = HasRule(draft)
-            ? draft.OneOf(otherSection, "{}", canBecomePair ? "{two-node: true}" : otherSection)
-            : otherSection;
-        draft.AddStep($"at: 3s..25s, {draft.OneOf("for: 1s..15s, ", "")}reconfigure: {{quorum: {nextQuorumSection}}}");
+            ? draft.ChooseOneOf(drawnRuleSection, "{}", canBecomePair ? "{two-node: true}" : drawnRuleSection)
+            : drawnRuleSection;
+        draft.AddStep(
+            $"at: 3s..25s, {draft.ChooseOneOf("for: 1s..15s, ", "")}reconfigure: {{quorum: {nextQuorumSection}}}");
     }
 
     /// <summary>
@@ -158,9 +160,10 @@ internal static class QuorumRuleFeatures
     {
         var (first, second) = DrawHalves(draft);
         draft.AddStep(
-            "at: 6s..9s, for: 10s, " + draft.OneOf(FormatPartition(draft, first), $"power-off: {FormatList(first)}"));
+            "at: 6s..9s, for: 10s, "
+                + draft.ChooseOneOf(FormatPartition(draft, first), $"power-off: {FormatList(first)}"));
         draft.AddStep($"at: 16s..19s, power-on: {FormatList(first)}");
-        draft.AddStep("at: 16s..26s, for: 3s..12s, " + draft.OneOf(
+        draft.AddStep("at: 16s..26s, for: 3s..12s, " + draft.ChooseOneOf(
             $"power-off: {FormatList(second)}", $"unplug: {FormatList(second)}",
             FormatPartition(draft, DrawHalves(draft).First)));
         draft.AddStep("at: 38s, power-on: all");
@@ -184,9 +187,9 @@ internal static class QuorumRuleFeatures
     {
         var half = DrawHalves(draft).First;
         draft.AddStep(
-            "at: 140s, " + draft.OneOf(
+            "at: 140s, " + draft.ChooseOneOf(
                 FormatPartition(draft, half), $"power-off: {FormatList(half)}", $"unplug: {FormatList(half)}"));
-        var witnessFault = draft.OneOf("", "", "down", "crash-on-write");
+        var witnessFault = draft.ChooseOneOf("", "", "down", "crash-on-write");
         if (witnessFault != "") draft.AddStep($"at: 140s..143s, for: 1s..5s, fail-witness: {{how: {witnessFault}}}");
     }
 
@@ -211,7 +214,7 @@ internal static class QuorumRuleFeatures
     private static void AddChangeOfWitness(ScenarioDraft draft)
     {
         var nodes = ShuffleMembers(draft);
-        var nextWitness = draft.OneOf("disk: {device: /dev/qd}", "device: {host: referee}");
+        var nextWitness = draft.ChooseOneOf("disk: {device: /dev/qd}", "device: {host: referee}");
         draft.AddStep("at: 120s, power-on: all");
         if (nodes.Length > 2) draft.AddStep($"at: 170s, power-off: {nodes[0]}");
         draft.AddStep($"at: 220s, reconfigure: {{quorum: {{{nextWitness}}}}}");
@@ -227,7 +230,8 @@ internal static class QuorumRuleFeatures
     private static void AddReinstallation(ScenarioDraft draft)
     {
         draft.AddStep("at: 120s, power-on: all");
-        draft.AddStep($"at: 160s, disk: {{node: all, how: {draft.OneOf("replaced", "reinstalled")}, takes: 10s}}");
+        draft.AddStep(
+            $"at: 160s, disk: {{node: all, how: {draft.ChooseOneOf("replaced", "reinstalled")}, takes: 10s}}");
         draft.AddStep($"at: 250s, power-off: {FormatList(DrawHalves(draft).First)}");
     }
 
@@ -239,7 +243,9 @@ internal static class QuorumRuleFeatures
     {
         // Only an arbiter has a host. With a quorum disk, the copy is always restored from a backup.
         var copyMethod =
-            FindWitnessSection(draft)?.Find("host") is null ? "restored" : draft.OneOf("cloned", "cloned", "restored");
+            FindWitnessSection(draft)?.Find("host") is null
+                ? "restored"
+                : draft.ChooseOneOf("cloned", "cloned", "restored");
         draft.AddStep("at: 120s, power-on: all");
         draft.AddStep($"at: 180s, for: 60s, copy-cluster: {copyMethod}");
         draft.AddStep($"at: 200s..215s, power-off: {FormatList(draft.Members[..(draft.Members.Length / 2)])}");
@@ -251,12 +257,12 @@ internal static class QuorumRuleFeatures
     private static void AddSuccessiveLosses(ScenarioDraft draft)
     {
         var nodes = ShuffleMembers(draft);
-        var gapSeconds = draft.OneOf("slow", "slow", "fast") == "slow" ? 20 : 3;
-        var survivorCount = nodes.Length > 2 && draft.OneOf("one", "two") == "two" ? 2 : 1;
+        var gapSeconds = draft.ChooseOneOf("slow", "slow", "fast") == "slow" ? 20 : 3;
+        var survivorCount = nodes.Length > 2 && draft.ChooseOneOf("one", "two") == "two" ? 2 : 1;
         var lost = nodes[..^survivorCount];
         foreach (var (i, node) in lost.Index())
-            draft.AddStep($"at: {140 + i * gapSeconds}s, {draft.OneOf("power-off", "kill", "leave")}: {node}");
-        if (draft.OneOf("stay", "stay", "return") == "stay") return;
+            draft.AddStep($"at: {140 + i * gapSeconds}s, {draft.ChooseOneOf("power-off", "kill", "leave")}: {node}");
+        if (draft.ChooseOneOf("stay", "stay", "return") == "stay") return;
         var endSecond = 140 + lost.Length * gapSeconds;
         // The lost nodes are rebooted while they are cut off from the survivors, so they meet only each other.
         draft.AddStep($"at: {endSecond}s, for: 30s, {FormatPartition(draft, lost)}");
@@ -278,7 +284,7 @@ internal static class QuorumRuleFeatures
     private static string[] ShuffleMembers(ScenarioDraft draft)
     {
         var nodes = new List<string>();
-        while (nodes.Count < draft.Members.Length) nodes.Add(draft.OneOf([.. draft.Members.Except(nodes)]));
+        while (nodes.Count < draft.Members.Length) nodes.Add(draft.ChooseOneOf([.. draft.Members.Except(nodes)]));
         return [.. nodes];
     }
 

@@ -18,7 +18,7 @@ public static class QuorumTestbed
         // reports are known. They cannot judge a two-node cluster, so it gets no checker, and WhyUnknown says why.
         static truth => truth switch
         {
-            IServiceTruth exact => new SingleQuorumChecker(exact),
+            IServiceTruth simulatorTruth => new SingleQuorumChecker(simulatorTruth),
             { Cluster.Quorum.TwoNode: true } => null,
             _ => new ReportedQuorumChecker(truth),
         })

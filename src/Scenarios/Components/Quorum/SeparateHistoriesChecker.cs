@@ -17,7 +17,7 @@ internal sealed class SeparateHistoriesChecker(IServiceTruth truth)
     /// <summary>Returns a description of a violation, or null if there is none.</summary>
     public string? Check()
     {
-        var settledNodes = NodeSet.Empty;
+        var nodesToCompare = NodeSet.Empty;
         foreach (var node in truth.Cluster.MemberNodes)
         {
             ref var store = ref _stores[node.Index];
@@ -25,11 +25,11 @@ internal sealed class SeparateHistoriesChecker(IServiceTruth truth)
             var incarnation = truth.LifeOf(node);
             if ((store.Cluster, store.Incarnation) != (clusterId, incarnation))
                 store = (clusterId, incarnation, truth.Now);
-            if (clusterId != 0 && truth.Quorate(node) && IsKnownToPeers(node)) settledNodes += node;
+            if (clusterId != 0 && truth.Quorate(node) && IsKnownToPeers(node)) nodesToCompare += node;
         }
 
-        foreach (var node in settledNodes)
-        foreach (var other in settledNodes)
+        foreach (var node in nodesToCompare)
+        foreach (var other in nodesToCompare)
         {
             if (_stores[node.Index].Cluster == _stores[other.Index].Cluster) continue;
             var shareView =

@@ -23,7 +23,8 @@ internal sealed class SingleQuorumChecker(IServiceTruth truth) : IChecker
     // By node: the last incarnation that has seen all, as views number incarnations, and the first view in which it
     // had. Unlike the field above, this outlasts a crash: if n1 has seen all, forms a view with n2 and then crashes,
     // n2 still counts as having seen all.
-    private readonly (ulong Incarnation, ViewId Since)[] _lastSeenAll = new (ulong, ViewId)[truth.Cluster.Nodes.Count];
+    private readonly (ulong Incarnation, ViewId Since)[] _seenAllSinceView =
+        new (ulong, ViewId)[truth.Cluster.Nodes.Count];
 
     // The nodes that were fenced or have left, and have had no quorum since.
     private NodeSet _departed;
@@ -143,7 +144,8 @@ internal sealed class SingleQuorumChecker(IServiceTruth truth) : IChecker
     {
         _seenAllInIncarnation[node.Index] = truth.LifeOf(node);
         var incarnation = view.IncarnationOf(node);
-        if (_lastSeenAll[node.Index].Incarnation != incarnation) _lastSeenAll[node.Index] = (incarnation, view.Id);
+        if (_seenAllSinceView[node.Index].Incarnation != incarnation)
+            _seenAllSinceView[node.Index] = (incarnation, view.Id);
     }
 
     private void TrackDeparture(NodeId node)
@@ -164,15 +166,15 @@ internal sealed class SingleQuorumChecker(IServiceTruth truth) : IChecker
         var haveAllAbsentNodesDeparted = _departed.Contains(GetAbsentNodes(view));
         if (haveAllAbsentNodesDeparted) return true;
         foreach (var member in view.Nodes)
-            if (_seenAllInIncarnation[member.Index] == truth.LifeOf(member) || HadSeenAllBeforeView(member, view))
+            if (_seenAllInIncarnation[member.Index] == truth.LifeOf(member) || HadSeenAllByView(member, view))
                 return true;
         return false;
     }
 
     /// <summary>Whether the member's incarnation in this view had seen all, in this view or an earlier one.</summary>
-    private bool HadSeenAllBeforeView(NodeId member, View view)
+    private bool HadSeenAllByView(NodeId member, View view)
     {
-        var (incarnation, since) = _lastSeenAll[member.Index];
+        var (incarnation, since) = _seenAllSinceView[member.Index];
         return view.IncarnationOf(member) == incarnation && view.Id.CompareTo(since) >= 0;
     }
 

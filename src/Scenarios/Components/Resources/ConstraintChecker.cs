@@ -18,8 +18,8 @@ namespace Ocf.Scenarios;
 internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
 {
     // Excuses an action if the cluster could not yet know of the change that makes it wrong.
-    private readonly UnseenChangeExemption _unseenChange = new(truth);
-    private readonly LeftAloneExemption _leftAlone = new(truth);
+    private readonly UnseenChangeExemption _unseenChangeExemption = new(truth);
+    private readonly LeftAloneExemption _leftAloneExemption = new(truth);
     private readonly List<(ClusterConfiguration File, long ReplacedAt)> _replacedFiles = [];
     private ClusterConfiguration _newestFile = truth.Cluster;
 
@@ -40,8 +40,8 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
         _newestFile = truth.Cluster;
         if (_replacedFiles is [var oldest, ..] && !truth.Exemptions.Settling.IsRecent(oldest.ReplacedAt))
             _replacedFiles.RemoveAt(0);
-        _unseenChange.Observe();
-        _leftAlone.RecordMissingTickets();
+        _unseenChangeExemption.Observe();
+        _leftAloneExemption.RecordMissingTickets();
         foreach (var startedAction in truth.NewlyStartedActions)
         {
             var violation = FindViolation(startedAction);
@@ -92,7 +92,7 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
             if (dependency.Then != startingRole || startedAction.Action == AgentAction.MigrateTo) continue;
             var prerequisiteNodes = dependency.First.GetTruth(truth).PresentOn;
             if (IsMet(prerequisiteNodes)) continue;
-            if (_unseenChange.ExcusesMissingPrerequisite(
+            if (_unseenChangeExemption.ExcusesMissingPrerequisite(
                 startedAction.Order, dependency.First.Resource, prerequisiteNodes, IsMet))
                 continue;
             return $"it follows {dependency.First.Describe(_newestFile)}, which is "
@@ -129,7 +129,8 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
             foreach (var node in dependentNodes)
             {
                 if (IsExcused(startedAction, dependency.Then, node)) continue;
-                if (dependency.First.IsPromoted && _unseenChange.ExcusesUnnoticedRole(prerequisite, startedAction.Node))
+                if (dependency.First.IsPromoted
+                    && _unseenChangeExemption.ExcusesUnnoticedRole(prerequisite, startedAction.Node))
                     continue;
                 return $"{dependency.Then.Describe(_newestFile)} depends on it and runs on {_newestFile.NameOf(node)}";
             }
@@ -156,7 +157,7 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
         foreach (var node in promotedRole.ActiveOn - promotedRole.DemotedOnRecord)
         {
             if (StaleDecisionExemption.ExcusesOrder(truth, startedAction.Order)
-                || _unseenChange.ExcusesDisturbed(relatedGroups))
+                || _unseenChangeExemption.ExcusesDisturbedGroups(relatedGroups))
                 continue;
             var isAnyRelatedGroupExcused =
                 relatedGroups.Exists(each => IsExcused(startedAction, new ResourceInRole(each.Members[0].Index), node));
@@ -174,11 +175,12 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
             file => file.ColocationsByResource[startingRole.Resource]))
         {
             if (isTogether || (dependent != startingRole && primary != startingRole)) continue;
-            var rival = dependent == startingRole ? primary : dependent;
-            var isRivalHere =
-                (rival.GetTruth(truth).ActiveOn - rival.GetTruth(truth).DemotedOnRecord).Contains(startedAction.Node);
-            if (isRivalHere && !IsExcused(startedAction, rival, startedAction.Node))
-                return $"{rival.Describe(_newestFile)} runs there, with which it must not share a node";
+            var conflictingResource = dependent == startingRole ? primary : dependent;
+            var isConflictOnNode =
+                (conflictingResource.GetTruth(truth).ActiveOn - conflictingResource.GetTruth(truth).DemotedOnRecord)
+                    .Contains(startedAction.Node);
+            if (isConflictOnNode && !IsExcused(startedAction, conflictingResource, startedAction.Node))
+                return $"{conflictingResource.Describe(_newestFile)} runs there, with which it must not share a node";
         }
         return null;
     }
@@ -205,7 +207,7 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
             .Where(each => each != startedAction.Resource && truth.ActiveOn(each).Contains(startedAction.Node))
             .ToList();
         if (RecentFiles.Any(file => Fits(file, resourcesOnNode))) return null;
-        return _unseenChange.ExcusesCapacityShortage(
+        return _unseenChangeExemption.ExcusesCapacityShortage(
             startedAction, resourcesOnNode, knownResources => RecentFiles.Any(file => Fits(file, knownResources)))
             ? null
             : "what runs there leaves too little capacity";
@@ -231,18 +233,19 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
     /// Whether an exemption explains why the cluster could not first stop the other instance on that node.
     /// </summary>
     private bool IsExcused(StartedAction startedAction, ResourceInRole other, NodeId node) =>
-        _unseenChange.ExcusesHiddenInstance(startedAction.Order, other.Resource, node)
+        _unseenChangeExemption.ExcusesHiddenInstance(startedAction.Order, other.Resource, node)
         || OutOfReachExemption.Excuses(truth, startedAction, node)
-        || _leftAlone.Excuses(startedAction, other, node, RecentFiles);
+        || _leftAloneExemption.Excuses(startedAction, other, node, RecentFiles);
 
     /// <summary>
     /// Returns the selected constraints that every recent file has. Finding one marks the checker as exercised.
     /// </summary>
-    private IEnumerable<T> GetConstraintsInAllFiles<T>(Func<PlacementRequirements, IEnumerable<T>> select)
+    private IEnumerable<T> GetConstraintsInAllFiles<T>(Func<PlacementRequirements, IEnumerable<T>> selectConstraints)
     {
-        foreach (var constraint in select(PlacementRequirements.ForCluster(_newestFile)))
+        foreach (var constraint in selectConstraints(PlacementRequirements.ForCluster(_newestFile)))
         {
-            if (!RecentFiles.All(file => select(PlacementRequirements.ForCluster(file)).Contains(constraint))) continue;
+            if (!RecentFiles.All(
+                file => selectConstraints(PlacementRequirements.ForCluster(file)).Contains(constraint))) continue;
             IsExercised = true;
             yield return constraint;
         }

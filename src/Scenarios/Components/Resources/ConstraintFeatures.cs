@@ -5,7 +5,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 /// <remarks>
 /// Each feature adds YAML to the draft of a generated scenario. <c>OneIn: 6</c> selects it for one in six of the drafts
-/// that it fits, and <c>draft.OneOf</c> picks one of its arguments at random.
+/// that it fits, and <c>draft.ChooseOneOf</c> picks one of its arguments at random.
 /// </remarks>
 internal static class ConstraintFeatures
 {
@@ -23,11 +23,11 @@ internal static class ConstraintFeatures
         // The monitor exits with 9 (failed while promoted) or 1 (generic error).
         CreateStackFeature("a failed primary under its users", oneIn: 3, draft => draft.AddStep(
             "at: 3s..30s, fail-resource: {id: disk, node: primary(disk), action: monitor, count: 1, "
-            + $"rc: {draft.OneOf("9", "1")}}}")),
+            + $"rc: {draft.ChooseOneOf("9", "1")}}}")),
         // An instance is promoted or demoted outside the cluster's control.
         CreateStackFeature(
             "a role that changes by itself", oneIn: 3, draft => draft.AddStep("at: 3s..30s, by-hand: {id: disk, "
-            + draft.OneOf("node: random, action: promote}", "node: primary(disk), action: demote}"))),
+            + draft.ChooseOneOf("node: random, action: promote}", "node: primary(disk), action: demote}"))),
         CreateStackFeature(
             "disabled storage", oneIn: 4, draft => draft.AddStep("at: 3s..20s, for: 2s..10s, config: {disable: disk}")),
         CreateStackFeature("renames", oneIn: 2, AddRename),
@@ -63,16 +63,16 @@ internal static class ConstraintFeatures
         draft.Add(
             "resources",
             $"id: disk, agent: '{draft.ChooseReplicaAgent(DrbdAgent)}', params: {{drbd_resource: r0}}, monitor: 2s, "
-            + $"clone: {{promotable: true, notify: {draft.OneOf("true", "false")}}}");
+            + $"clone: {{promotable: true, notify: {draft.ChooseOneOf("true", "false")}}}");
         draft.Add(
             "resources",
             "id: store, group: [{id: fs, agent: 'ocf:heartbeat:Filesystem', params: {directory: /srv}, monitor: 60s}, "
             + $"{{id: server, {ServiceKeys}, params: {{binfile: server}}}}]");
-        draft.Add("resources", $"id: client, {ServiceKeys}{draft.OneOf("", ", params: {binfile: client}")}");
+        draft.Add("resources", $"id: client, {ServiceKeys}{draft.ChooseOneOf("", ", params: {binfile: client}")}");
         draft.Add("constraints", "colocation: store with promoted disk");
         draft.Add("constraints", "order: promote disk then store");
         draft.Add("constraints", "order: store then client");
-        if (draft.OneOf("near", "far") == "near") draft.Add("constraints", "colocation: client with store");
+        if (draft.ChooseOneOf("near", "far") == "near") draft.Add("constraints", "colocation: client with store");
     }
 
     /// <summary>
@@ -89,7 +89,8 @@ internal static class ConstraintFeatures
 
         // The late variant lets the cluster come to rest first, because until then invariant L5
         // (no-needless-demotion) accepts most demotions.
-        var (moveTime, promoteTime) = draft.OneOf("early", "late") == "early" ? ("2s", "3s..30s") : ("65s", "110s");
+        var (moveTime, promoteTime) =
+            draft.ChooseOneOf("early", "late") == "early" ? ("2s", "3s..30s") : ("65s", "110s");
 
         // First move the primary role to the last node. Of two primaries with equal scores the first node wins, so
         // without the move the rightful primary would always keep its role, and nothing would be tested.
@@ -100,20 +101,22 @@ internal static class ConstraintFeatures
     /// <summary>Renames, regroups or replaces a resource, possibly while an operator's command applies to it.</summary>
     private static void AddRename(ScenarioDraft draft)
     {
-        var id = draft.OneOf("store", "store", "client", "disk");
+        var id = draft.ChooseOneOf("store", "store", "client", "disk");
         var command =
-            draft.OneOf($"config: {{disable: {id}}}", $"ban: {{resource: {id}, node: random}}", $"unmanage: {id}");
-        var change = draft.OneOf("rename", "regroup", id == "store" ? "replace" : "rename");
+            draft.ChooseOneOf(
+                $"config: {{disable: {id}}}", $"ban: {{resource: {id}, node: random}}", $"unmanage: {id}");
+        var change = draft.ChooseOneOf("rename", "regroup", id == "store" ? "replace" : "rename");
         draft.AddStep($"at: 2s..8s, chance: 50%, for: 10s..30s, {command}");
-        draft.AddStep($"at: 4s..15s, {draft.OneOf("", "for: 1s..20s, ")}reconfigure: {{{change}: {id}}}");
+        draft.AddStep($"at: 4s..15s, {draft.ChooseOneOf("", "for: 1s..20s, ")}reconfigure: {{{change}: {id}}}");
     }
 
     /// <summary>Adds a resource that is moved outside the cluster's control while it is unmanaged.</summary>
     private static void AddMoveByHand(ScenarioDraft draft)
     {
         draft.Add("resources", $"id: handled, {ServiceKeys}, params: {{binfile: handled}}");
-        var duration = draft.OneOf("3s", "2s..20s");
-        draft.AddStep($"at: 3s, for: {duration}, {draft.OneOf("unmanage: handled", "maintenance: owner(handled)")}");
+        var duration = draft.ChooseOneOf("3s", "2s..20s");
+        draft.AddStep(
+            $"at: 3s, for: {duration}, {draft.ChooseOneOf("unmanage: handled", "maintenance: owner(handled)")}");
         draft.AddStep("at: 4s..5s, by-hand: {id: handled, node: random, action: move}");
         // With the fixed duration of 3 s, the resource is managed again at 6 s. Stall the disk of its new node just
         // before, so that this node is the last to learn of that.
@@ -131,7 +134,7 @@ internal static class ConstraintFeatures
             draft.Add(
                 "resources",
                 $"id: {id}, agent: 'ocf:heartbeat:VirtualDomain', utilization: {{slots: 2}}, "
-                + $"meta: {{priority: {priority}, allow-migrate: {draft.OneOf("true", "false")}}}");
+                + $"meta: {{priority: {priority}, allow-migrate: {draft.ChooseOneOf("true", "false")}}}");
         draft.AddStep("at: 3s..25s, for: 2s..10s, move: {resource: large, to: random}");
     }
 }

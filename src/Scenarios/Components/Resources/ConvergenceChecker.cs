@@ -95,7 +95,7 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
         if (!truth.HaveOneView(members, degraded | truth.RemoteNodes))
         {
             var isExcused = EmptyDisksExemption.ExcusesAbsence(truth, members, degraded)
-                || DivergedHistoriesExemption.ExcusesAbsence(truth);
+                || DivergedHistoriesExemption.ExcusesMissingCommonView(truth);
             return isExcused ? null : $"{truth.Cluster.NamesOf(members)} have not come together in one view";
         }
 

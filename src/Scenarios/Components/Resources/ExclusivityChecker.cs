@@ -16,23 +16,23 @@ internal sealed class ExclusivityChecker(ITruth truth) : IChecker
 
     public string? Look()
     {
-        foreach (var index in truth.ChangedResources)
-            if (Check(index) is { } violation)
+        foreach (var resourceIndex in truth.ChangedResources)
+            if (Check(resourceIndex) is { } violation)
                 return violation;
         return null;
     }
 
     /// <summary>Checks one resource, and returns the violation or null.</summary>
-    public string? Check(int index)
+    public string? Check(int resourceIndex)
     {
-        var resource = truth.Cluster.Resources[index];
+        var resource = truth.Cluster.Resources[resourceIndex];
         var active = truth.ActiveOn(resource.Index);
         IsExercised |= !active.IsEmpty;
         // An exemption may excuse an excess, such as an instance that an operator has started by hand.
-        if (ExceedsLimit(active, resource.MaxActive, truth.Resource(index)))
+        if (ExceedsLimitWithoutExemption(active, resource.MaxActive, truth.Resource(resourceIndex)))
             return Describe(resource.Id, "active", active);
         var promoted = truth.PromotedOn(resource.Index);
-        if (ExceedsLimit(promoted, resource.MaxPromoted, truth.Promotion(index))
+        if (ExceedsLimitWithoutExemption(promoted, resource.MaxPromoted, truth.Promotion(resourceIndex))
             && !SwitchoverWithoutStopExemption.Excuses(truth, resource, promoted))
             return Describe(resource.Id, "promoted", promoted);
         // Only an instance of a globally unique clone has further limits.
@@ -43,7 +43,7 @@ internal sealed class ExclusivityChecker(ITruth truth) : IChecker
         return CheckUniqueClone(clone, truth.Cluster.Groups[firstInstanceIndex]);
     }
 
-    private bool ExceedsLimit(NodeSet nodes, int limit, ResourceTruth resourceTruth) => 
+    private bool ExceedsLimitWithoutExemption(NodeSet nodes, int limit, ResourceTruth resourceTruth) => 
         nodes.Count > limit && !ByHandExemption.Excuses(truth, resourceTruth, nodes, limit);
 
     private string? CheckUniqueClone(UniqueClone clone, ResourceGroup firstInstance)

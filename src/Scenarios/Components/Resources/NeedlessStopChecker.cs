@@ -25,7 +25,7 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
 
     // By node: the number of the last disk with which it had quorum. After a disk is replaced, the node's vote does not
     // count until it has been in a quorate view again.
-    private readonly int[] _countedDisk = new int[truth.Cluster.Nodes.Count];
+    private readonly int[] _lastQuorateDisk = new int[truth.Cluster.Nodes.Count];
 
     private readonly QuorumLossExemptions _quorumLossExemptions = new(truth);
 
@@ -46,26 +46,26 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
     public string? Check()
     {
         foreach (var node in truth.Cluster.MemberNodes)
-            if (GetCurrentDisk(node) != _countedDisk[node.Index] && truth.Quorate(node))
-                _countedDisk[node.Index] = GetCurrentDisk(node);
+            if (GetCurrentDisk(node) != _lastQuorateDisk[node.Index] && truth.Quorate(node))
+                _lastQuorateDisk[node.Index] = GetCurrentDisk(node);
         var healthyNodes = FindHealthyNodes();
 
         // The nodes that could not apply the newest revision of the cluster file.
         var laggingNodes = causes.Nodes.Lagging;
         _quorumLossExemptions.RecordBrokenLinks(healthyNodes);
-        var mayStopAll = NodeSet.Empty;
-        var inDoubt = NodeSet.Empty;
+        var nodesWithStopAllCause = NodeSet.Empty;
+        var nodesWithDoubtfulLoss = NodeSet.Empty;
         foreach (var node in truth.Cluster.AllNodes)
         {
             var hasLostQuorum = UpdateAndCheckQuorumLoss(node);
-            if (HasReasonToStopAll(node, hasLostQuorum, healthyNodes, laggingNodes)) mayStopAll += node;
+            if (HasReasonToStopAll(node, hasLostQuorum, healthyNodes, laggingNodes)) nodesWithStopAllCause += node;
             else if (hasLostQuorum && _quorumLossExemptions.TryExplain(node, HasRestarted(node), healthyNodes))
-                inDoubt += node;
+                nodesWithDoubtfulLoss += node;
         }
 
-        _stopAllCauses.SetActive(mayStopAll);
-        _quorumLossInDoubt.SetActive(inDoubt);
-        _roundTrips.RecordChange(causes.ChangedAt);
+        _stopAllCauses.SetActive(nodesWithStopAllCause);
+        _quorumLossInDoubt.SetActive(nodesWithDoubtfulLoss);
+        _roundTrips.RecordChange(causes.LastCauseAt);
 
         for (var i = 0; i < truth.ResourceCount; i++)
             if (CheckResource(truth.Cluster.Resources[i]) is { } violation) return violation;
@@ -152,12 +152,14 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
             && !lastMember.Intervals.Any(each => truth.Exemptions.Settling.IsRecent(each.Until));
     }
 
-    private bool HasAnythingChanged() => causes.MayCauseMove || truth.Exemptions.Settling.IsRecent(causes.ChangedAt);
+    private bool HasAnythingChanged() => causes.MayCauseMove || truth.Exemptions.Settling.IsRecent(causes.LastCauseAt);
 
     private bool HadReasonToMove(ResourceGroup group) => causes.MayHaveMoved(group)
         || !causes.GetGroupTracker(group).RecentLocations.Where(node => causes.HasStopCause(group, node)).IsEmpty;
 
-    /// <summary>Returns the nodes that have long been sound and well connected, and were not allowed to leave.</summary>
+    /// <summary>
+    /// Returns the nodes that have long been sound and well connected, and were not allowed to leave.
+    /// </summary>
     private NodeSet FindHealthyNodes()
     {
         var healthyNodes = NodeSet.Empty;
@@ -213,7 +215,7 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
 
         // Otherwise the node must keep quorum only if it is healthy, the healthy nodes whose votes count are a
         // majority, and no rule denies them quorum.
-        var nodesWithCountedVote = healthyNodes.Where(each => GetCurrentDisk(each) == _countedDisk[each.Index]);
+        var nodesWithCountedVote = healthyNodes.Where(each => GetCurrentDisk(each) == _lastQuorateDisk[each.Index]);
         if (!healthyNodes.Contains(node) || !VoteMajority.IsHeldBy(nodesWithCountedVote, truth.Cluster)) return true;
         var mayLoseByRule = quorums.ExpectedWinners?.MustGetQuorum(nodesWithCountedVote) == false;
         return mayLoseByRule || IsBeingFenced(node);

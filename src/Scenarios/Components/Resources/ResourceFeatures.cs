@@ -6,8 +6,8 @@ namespace Ocf.Scenarios;
 /// <remarks>
 /// A feature edits the draft of a generated scenario: it adds YAML entries to the cluster file, and steps to the run.
 /// It is applied to one in <c>OneIn</c> of the drafts that pass its <c>Fits</c> test, and never together with a feature
-/// that its <c>Excludes</c> names. <c>draft.OneOf</c> picks at random, so a repeated argument is more likely. In a
-/// step, <c>5s..35s</c> is a random time in that range, and <c>for</c> undoes the step after that time.
+/// that its <c>Excludes</c> names. <c>draft.ChooseOneOf</c> picks at random, so a repeated argument is more likely. In
+/// a step, <c>5s..35s</c> is a random time in that range, and <c>for</c> undoes the step after that time.
 /// </remarks>
 internal static class ResourceFeatures
 {
@@ -31,11 +31,12 @@ internal static class ResourceFeatures
         Feature.CreateTrait("colocations", cluster => cluster.Colocations.Count > 0),
         Feature.CreateTrait("orders", cluster => cluster.Orders.Count > 0),
 
-        new("a database", OneIn: 2, AddDatabase),
+        new("a database", OneIn: 2, AddPromotableDatabaseClone),
         new("a ticket", OneIn: 5, draft =>
         {
             draft.Add("resources", $"id: sited, {DummyAgent}");
-            draft.Add("constraints", $"ticket: sited needs site, loss-policy: {draft.OneOf("stop", "stop", "fence")}");
+            draft.Add(
+                "constraints", $"ticket: sited needs site, loss-policy: {draft.ChooseOneOf("stop", "stop", "fence")}");
             draft.AddStep("at: 2s..5s, for: 5s..35s, grant: {ticket: site}");
         }),
         new("node attributes", OneIn: 8, AddAttributes),
@@ -52,9 +53,9 @@ internal static class ResourceFeatures
         new("rare resource options", OneIn: 20, AddRareOptions),
         new("a node without the software", OneIn: 20, draft =>
         {
-            var node = draft.OneOf(draft.Nodes);
+            var node = draft.ChooseOneOf(draft.Nodes);
             // The OCF exit codes for invalid arguments (2) and for software that is not installed (5).
-            var exitCode = draft.OneOf("2", "5");
+            var exitCode = draft.ChooseOneOf("2", "5");
             draft.Add("resources", $"id: picky, {DummyAgent}, avoid: {{{node}: INFINITY}}");
             draft.AddStep(
                 $"at: 0s, for: 30s, fail-resource: {{id: picky, node: {node}, action: monitor, rc: {exitCode}}}");
@@ -76,10 +77,10 @@ internal static class ResourceFeatures
         {
             draft.SetProperty("symmetric-cluster", "false");
             // Now a resource runs only where a constraint allows it. g1 is the first generated resource group.
-            draft.Add("constraints", $"location: g1 on {draft.OneOf(draft.Nodes)}, score: 0");
+            draft.Add("constraints", $"location: g1 on {draft.ChooseOneOf(draft.Nodes)}, score: 0");
         }),
         new("a cluster at rest", OneIn: 50, draft =>
-            draft.SetProperty(draft.OneOf("maintenance-mode", "stop-all-resources"), "true")),
+            draft.SetProperty(draft.ChooseOneOf("maintenance-mode", "stop-all-resources"), "true")),
         new("permanent promotion scores", OneIn: 16, draft => draft.Add(
             "resources", "id: paf, agent: 'ocf:heartbeat:pgsqlms', monitor: 3s, clone: {promotable: true}"))
         {
@@ -145,9 +146,9 @@ internal static class ResourceFeatures
 
     private static void AddDatabaseProcedures(ScenarioDraft draft)
     {
-        var first = draft.OneOf("restart", "restore", "restore-latest", "upgrade");
+        var first = draft.ChooseOneOf("restart", "restore", "restore-latest", "upgrade");
         draft.AddStep($"at: 8s..25s, database: {{id: pg, do: {first}}}");
-        var next = draft.OneOf("restart", "restore", "restore-latest", "undo-restore", "undo-upgrade", "cancel");
+        var next = draft.ChooseOneOf("restart", "restore", "restore-latest", "undo-restore", "undo-upgrade", "cancel");
         draft.AddStep($"after: 100ms..20s, database: {{id: pg, do: {next}}}");
     }
 
@@ -156,7 +157,8 @@ internal static class ResourceFeatures
         string[] faultNames = [.. FailDatabase.FaultNames.Select(each => each.Word)];
         foreach (var node in (string[])["random", "random", "primary(pg)"])
             draft.AddStep(
-                $"at: 6s..25s, for: 1s..35s, fail-database: {{id: pg, node: {node}, how: {draft.OneOf(faultNames)}}}");
+                $"at: 6s..25s, for: 1s..35s, fail-database: {{id: pg, node: {node}, how: "
+                + $"{draft.ChooseOneOf(faultNames)}}}");
     }
 
     private static string[] GetPromotableClones(ScenarioDraft draft) =>
@@ -170,22 +172,23 @@ internal static class ResourceFeatures
     /// <summary>Adds two promotion bans. They may overlap, and then leave no node that can be promoted.</summary>
     private static void AddPromotionBans(ScenarioDraft draft)
     {
-        var ban = $"attribute: {{node: any, name: {PromotionBan.Scope}/{draft.OneOf(GetPromotableClones(draft))}}}";
-        draft.AddStep($"at: 3s..10s, {draft.OneOf("", "for: 5s..30s, ")}{ban}");
+        var ban =
+            $"attribute: {{node: any, name: {PromotionBan.Scope}/{draft.ChooseOneOf(GetPromotableClones(draft))}}}";
+        draft.AddStep($"at: 3s..10s, {draft.ChooseOneOf("", "for: 5s..30s, ")}{ban}");
         draft.AddStep($"at: 10s..30s, for: 100ms..10s, {ban}");
     }
 
     /// <summary>Adds a promotable clone "db" and, half of the time, an IP address that follows its primary.</summary>
-    private static void AddDatabase(ScenarioDraft draft)
+    private static void AddPromotableDatabaseClone(ScenarioDraft draft)
     {
         // Without replication all instances have the same promotion score, so that any other score decides.
-        var mode = draft.OneOf("sync", "sync", "async", "none");
+        var mode = draft.ChooseOneOf("sync", "sync", "async", "none");
         var agent = draft.ChooseReplicaAgent("ocf:heartbeat:pgsql");
         draft.Add(
             "resources",
             $"id: db, agent: '{agent}', params: {{rep_mode: {mode}}}, "
-            + $"monitor: 3s, clone: {{promotable: true, notify: {draft.OneOf("true", "false")}}}");
-        if (draft.OneOf("alone", "address") == "alone") return;
+            + $"monitor: 3s, clone: {{promotable: true, notify: {draft.ChooseOneOf("true", "false")}}}");
+        if (draft.ChooseOneOf("alone", "address") == "alone") return;
         draft.Add("resources", $"id: vip, {ChooseAddressAgent(draft)}");
         draft.Add("constraints", "colocation: vip with promoted db");
         draft.Add("constraints", "order: promote db then start vip");
@@ -204,17 +207,18 @@ internal static class ResourceFeatures
     /// </summary>
     private static void AddPostgreSql(ScenarioDraft draft)
     {
-        var mode = draft.OneOf("sync", "sync", draft.Members.Length > 2 ? "strict" : "sync", "async, max_lag: 256kB");
-        var extraParameters = draft.OneOf("", ", settings: jit = off", ", settings: max_connections = 50")
-            + draft.OneOf("", ", pgbackrest: main", ", pgbackrest: main")
-            + (draft.Members.Length > 2 ? draft.OneOf("", "", $", never_sync: {draft.Members[^1]}") : "");
+        var mode =
+            draft.ChooseOneOf("sync", "sync", draft.Members.Length > 2 ? "strict" : "sync", "async, max_lag: 256kB");
+        var extraParameters = draft.ChooseOneOf("", ", settings: jit = off", ", settings: max_connections = 50")
+            + draft.ChooseOneOf("", ", pgbackrest: main", ", pgbackrest: main")
+            + (draft.Members.Length > 2 ? draft.ChooseOneOf("", "", $", never_sync: {draft.Members[^1]}") : "");
         draft.Add("resources",
             $"id: pg, agent: '{DatabaseSettings.Agent}', params: {{replication: {mode}{extraParameters}}}");
-        draft.AddStep("at: 8s..30s, " + draft.OneOf(
+        draft.AddStep("at: 8s..30s, " + draft.ChooseOneOf(
             "fail-resource: {id: pg, node: primary(pg), how: die}", "for: 2s..10s, move: {resource: pg, to: random}",
             "for: 2s..10s, ban: {resource: pg, node: primary(pg)}", "switchover: {resource: pg, to: random}"));
         draft.AddStep("at: 10s..40s, chance: 25%, force-promote: {resource: pg, to: random}");
-        if (draft.OneOf("alone", "address") == "alone") return;
+        if (draft.ChooseOneOf("alone", "address") == "alone") return;
         draft.Add("resources", $"id: pg-vip, {ChooseAddressAgent(draft)}");
         draft.Add("constraints", "colocation: pg-vip with promoted pg");
     }
@@ -229,7 +233,8 @@ internal static class ResourceFeatures
         draft.AddAgent($"{Agent}, stop: 100ms..3s, demote: 50ms, primary-until-stopped: true");
         draft.Add(
             "resources",
-            $"id: hadr, {Agent}, monitor: 3s, clone: {{promotable: true, notify: {draft.OneOf("true", "false")}}}");
+            $"id: hadr, {Agent}, monitor: 3s, clone: {{promotable: true, notify: "
+            + $"{draft.ChooseOneOf("true", "false")}}}");
         draft.AddStep("at: 5s..25s, for: 2s..10s, ban: {resource: hadr, node: primary(hadr)}");
     }
 
@@ -237,35 +242,36 @@ internal static class ResourceFeatures
     private static void AddAttributes(ScenarioDraft draft)
     {
         draft.Add("resources", $"id: ruled, {DummyAgent}");
-        draft.SetOnNode(draft.OneOf(draft.Nodes), "attributes", draft.OneOf("{weak: 1}", "{weak: 2}", "{rack: a}"));
-        draft.Add("constraints", draft.OneOf(
+        draft.SetOnNode(
+            draft.ChooseOneOf(draft.Nodes), "attributes", draft.ChooseOneOf("{weak: 1}", "{weak: 2}", "{rack: a}"));
+        draft.Add("constraints", draft.ChooseOneOf(
             "location: ruled if not_defined weak, score: -INFINITY",
             "location: ruled if defined weak, score-attribute: weak",
             "colocation: ruled with g1, node-attribute: weak, influence: false"));
         draft.AddStep(
-            $"at: 2s..10s, for: 5s..30s, attribute: {{node: {draft.OneOf("any", "all")}, name: weak, value: '2', "
-            + $"{draft.OneOf("until-boot: true", "until-boot: false", "dampen: 1s")}}}");
+            $"at: 2s..10s, for: 5s..30s, attribute: {{node: {draft.ChooseOneOf("any", "all")}, name: weak, value: '2', "
+            + $"{draft.ChooseOneOf("until-boot: true", "until-boot: false", "dampen: 1s")}}}");
     }
 
     private static void AddHealth(ScenarioDraft draft)
     {
-        var strategy = draft.OneOf("progressive", "custom");
+        var strategy = draft.ChooseOneOf("progressive", "custom");
         draft.SetProperty("node-health-strategy", strategy);
         if (strategy == "progressive") draft.SetProperty("node-health-base", "10");
         foreach (var (colour, score) in new[] { ("red", "-1000"), ("yellow", "-5"), ("green", "5") })
             draft.SetProperty($"node-health-{colour}", score);
         draft.AddStep(
             "at: 5s..20s, for: 1s..20s, "
-            + $"attribute: {{node: any, name: '#health-disk', value: {draft.OneOf("red", "yellow", "green")}}}");
+            + $"attribute: {{node: any, name: '#health-disk', value: {draft.ChooseOneOf("red", "yellow", "green")}}}");
     }
 
     private static void AddWatchedResource(ScenarioDraft draft)
     {
-        var watchOptions = draft.OneOf(
+        var watchOptions = draft.ChooseOneOf(
             "reports: true, heartbeat-warning: 1s, heartbeat-timeout: 2s, start-grace: 1s",
             "failures: 2, out-of: 3, jitter: 200ms",
             "pid-file: /run/w.pid, cgroup: /w, port: 80, file: /run/w.socket");
-        var role = draft.OneOf("Started", "Promoted", "Unpromoted", "Stopped");
+        var role = draft.ChooseOneOf("Started", "Promoted", "Unpromoted", "Stopped");
         draft.Add(
             "resources",
             $"id: watched, {StatefulAgent}, monitor: 3s, clone: {{promotable: true, clone-max: 1}}, "
@@ -274,8 +280,8 @@ internal static class ResourceFeatures
 
     private static void AddOnFail(ScenarioDraft draft)
     {
-        var reaction = draft.OneOf("restart", "block", "stop", "standby", "fence");
-        var policy = draft.OneOf(
+        var reaction = draft.ChooseOneOf("restart", "block", "stop", "standby", "fence");
+        var policy = draft.ChooseOneOf(
             "monitor: demote", "start: ignore", "monitor: ignore", "stop: block",
             $"start: {reaction}", $"monitor: {reaction}", $"promote: {reaction}", $"demote: {reaction}");
         draft.Add(
@@ -290,7 +296,7 @@ internal static class ResourceFeatures
         var network = draft.CutsStorage
             ? ""
             : ", network: {ip-range-start: 192.0.2.50, host-netmask: 24, host-interface: eth0}";
-        draft.Add("resources", "id: rare, " + draft.OneOf(
+        draft.Add("resources", "id: rare, " + draft.ChooseOneOf(
             $"{DummyAgent}, meta: {{is-managed: false}}",
             $"{DummyAgent}, meta: {{maintenance: true}}",
             $"{StatefulAgent}, clone: {{promotable: true}}, meta: {{target-role: Unpromoted}}",
@@ -301,9 +307,9 @@ internal static class ResourceFeatures
             + "promoted-max: 2, promoted-node-max: 2}",
             $"group: [{{id: in-rare, {DummyAgent}}}], bundle: {{replicas: 3, replicas-per-host: 2{network}}}"));
         draft.Add("resources", $"id: base, {DummyAgent}, clone: {{}}");
-        draft.Add("constraints", draft.OneOf(
+        draft.Add("constraints", draft.ChooseOneOf(
             "order: base then rare, symmetrical: false",
             "order: base then rare, require-all: false",
-            $"location: base on {draft.OneOf(draft.Nodes)}, score: 0, resource-discovery: exclusive"));
+            $"location: base on {draft.ChooseOneOf(draft.Nodes)}, score: 0, resource-discovery: exclusive"));
     }
 }

@@ -98,7 +98,7 @@ internal sealed class FenceLoopChecker(IServiceTruth truth) : IChecker
         if (entry.Kind == FencingKind.Cut) return true;
 
         // The log records a watchdog reset as an answer by the target itself, which then has no power.
-        var isOwnAnswer = entry.Kind == FencingKind.Answered && entry.By == entry.Target;
-        return isOwnAnswer && !truth.HasPower(entry.Target);
+        var isWatchdogReset = entry.Kind == FencingKind.Answered && entry.By == entry.Target;
+        return isWatchdogReset && !truth.HasPower(entry.Target);
     }
 }

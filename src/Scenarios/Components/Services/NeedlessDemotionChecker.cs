@@ -44,10 +44,10 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
         // A node with a watchdog stops its resources in advance, if a member's pending leave would cost it the quorum.
         // Such a node counts as isolated already. The remaining members are null if no such leave is pending.
         foreach (var node in truth.Cluster.AllNodes)
-            if (_stopCauses.Nodes.FindRemainingMembers(node) is { } staying && !KeepsPlainMajority(staying, node))
+            if (_stopCauses.Nodes.FindRemainingMembers(node) is { } staying && !KeepsVoteMajority(staying, node))
                 isolated += node;
 
-        for (var i = 0; i < _demotionCauses.Length; i++) UpdateCauses(i, isolated);
+        for (var i = 0; i < _demotionCauses.Length; i++) UpdateDemotionCauses(i, isolated);
 
         for (var i = 0; i < truth.NewlyStartedActions.Count; i++)
             if (truth.NewlyStartedActions[i] is { Action: AgentAction.Demote or AgentAction.Stop } startedAction
@@ -59,7 +59,7 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
     }
 
     /// <summary>Records the nodes on which the resource now has a cause to be demoted.</summary>
-    private void UpdateCauses(int resource, NodeSet isolated)
+    private void UpdateDemotionCauses(int resource, NodeSet isolated)
     {
         var promotion = truth.Promotion(resource);
         IsExercised |= !promotion.ActiveOn.IsEmpty;
@@ -84,7 +84,7 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
     /// Returns false if a special quorum rule applies or a disk was replaced, because votes alone do not decide then.
     /// Under a quorum rule, <see cref="NeedlessStopChecker"/> checks whether the loss of quorum was necessary.
     /// </summary>
-    private bool KeepsPlainMajority(NodeSet staying, NodeId node) =>
+    private bool KeepsVoteMajority(NodeSet staying, NodeId node) =>
         staying.Contains(node) && !truth.Exemptions.Quorums.HasQuorumRules && truth.ReplacedDisks.IsEmpty
         && VoteMajority.IsHeldBy(staying, truth.Cluster);
 
@@ -143,17 +143,17 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
             truth.Resource(each.Index) is { IsDisturbed: true } member && !member.ActiveOn.Contains(node));
         if (hasDeadMember) return false;
 
-        var tiedGroups = RelatedGroups.Find(group, cluster);
+        var relatedGroups = RelatedGroups.Find(group, cluster);
         var hasCause = _stopCauses.Nodes.StorageUnverified.Contains(node)
             || _stopCauses.MayBeEvacuated(node)
-            || HasStuckFollower(tiedGroups, node)
-            || tiedGroups.Exists(each => HasCauseToLeave(each, node));
-        return !hasCause && !IsExcused(tiedGroups, node);
+            || HasStuckFollower(relatedGroups, node)
+            || relatedGroups.Exists(each => HasCauseToLeave(each, node));
+        return !hasCause && !IsExcused(relatedGroups, node);
     }
 
-    private bool IsExcused(List<ResourceGroup> tiedGroups, NodeId node) =>
-        WeighedPlacementExemption.ExcusesDemotion(truth, _stopCauses, tiedGroups)
-        || NotAdmittedExemption.ExcusesDemotion(truth, _stopCauses.Nodes, tiedGroups, node)
+    private bool IsExcused(List<ResourceGroup> relatedGroups, NodeId node) =>
+        WeighedPlacementExemption.ExcusesDemotion(truth, _stopCauses, relatedGroups)
+        || NotAdmittedExemption.ExcusesDemotion(truth, _stopCauses.Nodes, relatedGroups, node)
         || ReplicatedStateLostExemption.Excuses(truth);
 
     /// <summary>
@@ -161,11 +161,11 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
     /// primary's node, or is unmanaged on another node. The primary may then move to a node that becomes available
     /// (scenario <c>a-primary-moves-to-where-its-address-can-run</c>).
     /// </summary>
-    private bool HasStuckFollower(List<ResourceGroup> tiedGroups, NodeId node)
+    private bool HasStuckFollower(List<ResourceGroup> relatedGroups, NodeId node)
     {
-        var hasOtherNodeArrived = !(_stopCauses.Nodes.Arrived - node).IsEmpty;
+        var hasOtherNodeBecomeAvailable = !(_stopCauses.Nodes.Arrived - node).IsEmpty;
         // Skip the first group, which is the primary's own.
-        return hasOtherNodeArrived && tiedGroups.Skip(1).Any(follower =>
+        return hasOtherNodeBecomeAvailable && relatedGroups.Skip(1).Any(follower =>
             IsColocated(follower) && follower.Members.Any(member => IsKeptOffNode(follower, member)));
 
         bool IsColocated(ResourceGroup follower) =>

@@ -31,7 +31,7 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
     private bool _hasNeededOperator;
 
     // By service: when its constraints last kept it from the survivors during an outage.
-    private readonly Dictionary<string, long> _keptFromSurvivorsAt = [];
+    private readonly Dictionary<string, long> _blockedByConstraintsAt = [];
 
     // By service: when an exemption last excused an outage that had outlasted its bound.
     private readonly Dictionary<string, long> _excusedAt = [];
@@ -45,7 +45,7 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
     /// intervened during an outage.
     /// </summary>
     public bool IsExercised =>
-        _hasSeenSurvivableFault && !_hadOutageAtLastPoll && _keptFromSurvivorsAt.Count == 0 && !_hasNeededOperator;
+        _hasSeenSurvivableFault && !_hadOutageAtLastPoll && _blockedByConstraintsAt.Count == 0 && !_hasNeededOperator;
 
     public string? Look() => null;
 
@@ -56,16 +56,16 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
         // The sets of survivors, of which one must keep the services running. Empty unless a survivable fault is on.
         var partitions = _faults.FindSurvivors();
         // The simulated operator may intervene before the bound, and end an outage that the cluster would not have
-        // ended. InvariantServedByOperator is null until that operator steps in.
-        var hasOperatorIntervened = truth.Exemptions.InvariantServedByOperator is not null;
+        // ended. InvariantAfterOperatorIntervention is null until that operator steps in.
+        var hasOperatorIntervened = truth.Exemptions.InvariantAfterOperatorIntervention is not null;
         _hasNeededOperator |= _hadOutageAtLastPoll && hasOperatorIntervened;
         _hadOutageAtLastPoll = partitions.Count > 0 && FindOutages().Any();
         if (_hasReportedViolation || partitions.Count == 0) return null;
         _hasSeenSurvivableFault = true;
         foreach (var (service, downSince) in FindOutages())
         {
-            if (!IsAllowedToRun(service, partitions)) _keptFromSurvivorsAt[service.Id] = truth.Now;
-            var lastObstacleAt = Math.Max(_faults.LastFaultAt, _keptFromSurvivorsAt.GetValueOrDefault(service.Id));
+            if (!IsAllowedToRun(service, partitions)) _blockedByConstraintsAt[service.Id] = truth.Now;
+            var lastObstacleAt = Math.Max(_faults.LastFaultAt, _blockedByConstraintsAt.GetValueOrDefault(service.Id));
             var waited = new TimeSpan(truth.Now - Math.Max(downSince, lastObstacleAt));
             var bound = RecoveryBound.ForService(service, truth, _faults.LongestSyncTime);
             if (waited <= bound) continue;
@@ -125,7 +125,7 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
         select (service, since.Value);
 
     /// <summary>Evaluates placement rules with the attributes and the clock of the lowest surviving member.</summary>
-    private PlacementRuleEvaluator CreateAttributeRules(NodeSet survivors)
+    private PlacementRuleEvaluator CreateRuleEvaluator(NodeSet survivors)
     {
         var referenceNode = (survivors - truth.RemoteNodes).Lowest;
         return new PlacementRuleEvaluator(
@@ -136,7 +136,7 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
     /// <param name="partitions">The partitions that may win.</param>
     private bool IsAllowedToRun(ClientService service, IReadOnlyList<NodeSet> partitions) => partitions.All(partition =>
     {
-        var runnable = new RunnableNodes(truth, partition, CreateAttributeRules(partition));
+        var runnable = new RunnableNodes(truth, partition, CreateRuleEvaluator(partition));
         return service.Parts.All(part => !runnable.FindAcceptingNodes(part.Group).IsEmpty);
     });
 
@@ -145,7 +145,7 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
     /// </summary>
     private bool IsRecoveryRequired(ClientService service, NodeSet survivors)
     {
-        var rules = CreateAttributeRules(survivors);
+        var rules = CreateRuleEvaluator(survivors);
         var runnable = new RunnableNodes(truth, survivors, rules);
         var exemptions = new RecoveryExemptions(new RecoveryContext(truth, survivors, rules, runnable, NodeSet.Empty));
 

@@ -16,7 +16,7 @@ internal static class ServicesTestbed
         "no acknowledged write is lost by a promotion",
         "An outdated copy of a database became the primary. Look at the promotion scores and the data status that "
         + "the coordinator had, and at how old they were.",
-        static truth => truth is IServiceTruth exact ? new LostWriteChecker(exact) : null)
+        static truth => truth is IServiceTruth serviceTruth ? new LostWriteChecker(serviceTruth) : null)
     {
         Exemptions =
         [
@@ -33,7 +33,7 @@ internal static class ServicesTestbed
         "nothing starts against a committed ticket, ban or disable",
         "A resource was started or promoted although the replicated state forbids it. Look for a coordinator that "
         + "planned from an outdated copy.",
-        static truth => truth is IServiceTruth exact ? new ForbiddenStartChecker(exact) : null)
+        static truth => truth is IServiceTruth serviceTruth ? new ForbiddenStartChecker(serviceTruth) : null)
     {
         Exemptions =
         [
@@ -51,7 +51,7 @@ internal static class ServicesTestbed
         "no healthy primary is demoted without a cause",
         "A primary lost its role although nothing had failed and no operator had asked for it. Look for a "
         + "coordinator that planned from outdated promotion scores.",
-        static truth => truth is IServiceTruth exact ? new NeedlessDemotionChecker(exact) : null)
+        static truth => truth is IServiceTruth serviceTruth ? new NeedlessDemotionChecker(serviceTruth) : null)
     {
         Exemptions =
         [
@@ -67,7 +67,7 @@ internal static class ServicesTestbed
         FailureKind.Liveness,
         "no node is fenced again and again for one fault",
         "The return of a fenced node had it fenced again. Look at what it does between its start and the next fencing.",
-        static truth => truth is IServiceTruth exact ? new FenceLoopChecker(exact) : null)
+        static truth => truth is IServiceTruth serviceTruth ? new FenceLoopChecker(serviceTruth) : null)
     {
         Exemptions = [UnconfirmedFencingExemption.Definition],
         WhyUnknown = "no report shows whether a node had a new fault when it was fenced",
@@ -80,7 +80,7 @@ internal static class ServicesTestbed
         "the health is not OK while a wanted service is down for long",
         "The status called the cluster healthy during an outage. Look for a failure that was not reported to the "
         + "coordinator, or a stopped resource that the verdict takes for intended.",
-        static truth => truth is IServiceTruth exact ? new HiddenOutageChecker(exact) : null)
+        static truth => truth is IServiceTruth serviceTruth ? new HiddenOutageChecker(serviceTruth) : null)
     {
         Exemptions = [UnnoticedDeathExemption.Definition, BrokenAgentExemption.Definition],
         WhyUnknown = "no report shows the health that a node would have given at each moment",
@@ -93,7 +93,7 @@ internal static class ServicesTestbed
         "during a fault that the architecture survives, clients are served again within a bound",
         "A service stayed down although the nodes without a fault could have run it. Look at which node has quorum, "
         + "at who was fenced, and at what is tried again and again.",
-        static truth => truth is IServiceTruth exact ? new ServedDuringFaultsChecker(exact) : null)
+        static truth => truth is IServiceTruth serviceTruth ? new ServedDuringFaultsChecker(serviceTruth) : null)
     {
         IsOnRequest = true,
         Exemptions = RecoveryExemptions.Exemptions,

@@ -114,8 +114,8 @@ internal sealed class SurvivableFaultTracker(IServiceTruth truth)
     {
         if (truth.FaultlessSince(node) is null || !truth.Quorate(node) || !truth.HasStorage(node)) return false;
         if (truth.IsInMaintenance(node) || truth.FencingDecidedAt(node) is not null) return false;
-        // A daemon can rejoin while its pill is still to reset the machine, so the fault that caused the pill is not over
-        // (scenario a-fault-lasts-until-its-poison-pill-has-reset-the-node).
+        // A daemon can rejoin while its pill is still to reset the machine, so the fault that caused the pill is not
+        // over (scenario a-fault-lasts-until-its-poison-pill-has-reset-the-node).
         if (truth.HasPendingPill(node)) return false;
         if (truth.Cluster.Quorum.Witness is not null && !truth.Witness.IsReachableFrom(node)) return false;
         // The node must be able to use every fence device. The lowest node serves as a sample target.

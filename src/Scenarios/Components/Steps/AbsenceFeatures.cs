@@ -9,7 +9,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 /// <remarks>
 /// <c>g1</c> is a resource group of the generated cluster, <c>db</c> a replicated database, and <c>sited</c> a resource
-/// that needs the ticket <c>site</c>. <c>OneOf</c> draws at random, so an item listed twice is twice as likely.
+/// that needs the ticket <c>site</c>. <c>ChooseOneOf</c> draws at random, so an item listed twice is twice as likely.
 /// </remarks>
 internal static class AbsenceFeatures
 {
@@ -18,7 +18,7 @@ internal static class AbsenceFeatures
         CreateAbsenceFeature("a missed change of a watchdog", oneIn: 6, HasWatchdog, AddMissedWatchdogChange),
         CreateAbsenceFeature("a crash loop", oneIn: 8, HasWatchdog, AddCrashLoop),
         CreateAbsenceFeature(
-            "a return with an old file", oneIn: 5, draft => HasWatchdog(draft) && !draft.IsPair,
+            "a return with an old file", oneIn: 5, draft => HasWatchdog(draft) && !draft.IsTwoNode,
             AddReturnWithOldFile, excludes: "a pair"),
         CreateAbsenceFeature(
             "a hang that cannot be fenced", oneIn: 8, draft => draft.Members.Length > 2, AddHang, excludes: "a pair"),
@@ -28,7 +28,7 @@ internal static class AbsenceFeatures
             "an outdated coordinator", oneIn: 4, CanHaveOutdatedCoordinator, AddOutdatedCoordinator,
             excludes: "a pair"),
         CreateAbsenceFeature(
-            "a missed attribute", oneIn: 16, draft => draft.IsPair && !HasWatchdog(draft), AddMissedAttribute),
+            "a missed attribute", oneIn: 16, draft => draft.IsTwoNode && !HasWatchdog(draft), AddMissedAttribute),
     ];
 
     /// <summary>
@@ -97,12 +97,12 @@ internal static class AbsenceFeatures
     private static void AddHang(ScenarioDraft draft)
     {
         // Prefer the first member, but let any member be drawn.
-        var node = draft.OneOf(draft.Members[0], draft.OneOf(draft.Members));
+        var node = draft.ChooseOneOf(draft.Members[0], draft.ChooseOneOf(draft.Members));
         var others = DisasterFeatures.FormatList(draft.Members.Except([node]));
         draft.AddStep($"at: 135s, move: {{resource: g1, to: {node}}}");
         FreezeUnfenceableNode(draft, node);
         draft.AddStep("at: 275s, unmove: g1");
-        draft.AddStep($"at: 165s..190s, {draft.OneOf("kill", "crash")}: {{node: {others}, down-for: 100ms..3s}}");
+        draft.AddStep($"at: 165s..190s, {draft.ChooseOneOf("kill", "crash")}: {{node: {others}, down-for: 100ms..3s}}");
     }
 
     /// <summary>
@@ -115,7 +115,7 @@ internal static class AbsenceFeatures
 
         // A watchdog without targets needs a second device to fence the nodes. A pair does not get that variant,
         // because its fencing delays would not decide a race between two kinds of device.
-        if (!draft.IsPair && GetFenceDevices(draft).Count() == 1 && draft.OneOf("longer", "none") == "none")
+        if (!draft.IsTwoNode && GetFenceDevices(draft).Count() == 1 && draft.ChooseOneOf("longer", "none") == "none")
         {
             draft.Add("fencing", "id: spare, agent: 'sim:power-switch'");
             change = "targets: []";
@@ -134,8 +134,9 @@ internal static class AbsenceFeatures
     {
         draft.AddStep("at: 145s, for: 60s, edit: property set fencing-disarmed=true");
         draft.AddStep(
-            $"at: {draft.OneOf("145s..147s", "160s", "160s", "205s..207s")}, for: {draft.OneOf("30s", "60s")}, "
-            + $"unplug: {draft.OneOf("all", "any")}");
+            $"at: {draft.ChooseOneOf("145s..147s", "160s", "160s", "205s..207s")}, for: "
+            + $"{draft.ChooseOneOf("30s", "60s")}, "
+            + $"unplug: {draft.ChooseOneOf("all", "any")}");
         draft.AddStep("at: 275s, power-on: all");
     }
 
@@ -145,14 +146,15 @@ internal static class AbsenceFeatures
     private static void AddCrashLoop(ScenarioDraft draft)
     {
         // Prefer the first member, but let any member be drawn.
-        var node = draft.OneOf(draft.Members[0], draft.OneOf(draft.Members));
+        var node = draft.ChooseOneOf(draft.Members[0], draft.ChooseOneOf(draft.Members));
         draft.AddStep($"at: 160s, for: 50s, unplug: {node}");
-        var losesSharedDisk = draft.OneOf("reads", "fails", "fails") == "fails";
+        var losesSharedDisk = draft.ChooseOneOf("reads", "fails", "fails") == "fails";
         if (losesSharedDisk
             && GetFenceDevices(draft)
                 .FirstOrDefault(each => each.TextOf("agent") == FencingDevice.PoisonPillAgent) is { } pill)
             draft.AddStep($"at: 160s, for: 50s, fail-device: {{device: {pill.TextOf("id")}, from: {node}}}");
-        var repetition = draft.OneOf("every: 250ms, times: 160", "every: 250ms, times: 160", "every: 4s, times: 10");
+        var repetition =
+            draft.ChooseOneOf("every: 250ms, times: 160", "every: 250ms, times: 160", "every: 4s, times: 10");
         draft.AddStep($"at: 160s, {repetition}, kill: {{node: {node}, down-for: 150ms}}");
         draft.AddStep("at: 215s, power-on: all");
     }
@@ -163,9 +165,9 @@ internal static class AbsenceFeatures
     /// </summary>
     private static void AddReturnWithOldFile(ScenarioDraft draft)
     {
-        var absent = draft.OneOf(draft.Members);
+        var absent = draft.ChooseOneOf(draft.Members);
         string[] others = [.. draft.Members.Except([absent])];
-        var lost = draft.OneOf(others);
+        var lost = draft.ChooseOneOf(others);
         draft.AddStep($"at: 140s, leave: {absent}");
         // Any edit will do: it only makes the absent node's cluster file outdated.
         draft.AddStep("at: 150s, edit: property set batch-limit=3");
@@ -222,7 +224,7 @@ internal static class AbsenceFeatures
     /// </summary>
     private static void AddMissedCommand(ScenarioDraft draft)
     {
-        var first = draft.OneOf(draft.Members);
+        var first = draft.ChooseOneOf(draft.Members);
         string[] nodes = [first, .. draft.Members.Except([first])];
         var absent = nodes[..Math.Max(1, (nodes.Length - 1) / 2)];
         var holders = nodes[absent.Length..];
@@ -233,7 +235,7 @@ internal static class AbsenceFeatures
         draft.AddStep("at: 165s, config: {disable: g1}");
         if (holders is [var nodeLosingItsCopy, _, ..])
         {
-            var how = draft.OneOf("replaced", "rolled-back");
+            var how = draft.ChooseOneOf("replaced", "rolled-back");
             if (how == "rolled-back")
             {
                 // Snapshot the disk before the command, so that the rollback below loses the command.
@@ -241,7 +243,7 @@ internal static class AbsenceFeatures
                 draft.AddStep($"at: 136s, kill: {{node: {nodeLosingItsCopy}, down-for: 100ms}}");
 
                 // Without the other holders, only the minority can detect that the store was rolled back.
-                if (draft.OneOf("stay", "lost") == "lost")
+                if (draft.ChooseOneOf("stay", "lost") == "lost")
                     draft.AddStep($"at: 170s, power-off: {DisasterFeatures.FormatList(holders[1..])}");
             }
 
@@ -252,7 +254,7 @@ internal static class AbsenceFeatures
 
         draft.AddStep($"at: 180s, power-on: {DisasterFeatures.FormatList(absent)}");
         draft.AddStep(
-            $"when: 'quorate({awaitedNode})', from: 180s, until: 200s, after: {draft.OneOf("0ms", "0ms..5ms")}, "
+            $"when: 'quorate({awaitedNode})', from: 180s, until: 200s, after: {draft.ChooseOneOf("0ms", "0ms..5ms")}, "
             + $"power-off: {DisasterFeatures.FormatList(holders)}");
         draft.AddStep("at: 230s, power-on: all");
         draft.AddStep("at: 250s, config: {enable: g1}");

@@ -8,16 +8,17 @@ namespace Ocf.Scenarios;
 /// operator confirms that the lost nodes are off, which would become false if the swarm still switched machines on.
 /// <para>
 /// Each step is written in the YAML of a scenario file; a time such as <c>181s..200s</c> is drawn from that range. A
-/// feature is chosen for about one in <c>oneIn</c> of the scenarios that it fits. <c>OneOf</c> draws an item at random,
-/// so an item listed twice is twice as likely, and <c>OneOf("a", "b") == "b"</c> is a coin toss between two variants.
+/// feature is chosen for about one in <c>oneIn</c> of the scenarios that it fits. <c>ChooseOneOf</c> draws an item at
+/// random, so an item listed twice is twice as likely, and <c>ChooseOneOf("a", "b") == "b"</c> is a coin toss between
+/// two variants.
 /// </para>
 /// </remarks>
 internal static class DisasterFeatures
 {
     public static IReadOnlyList<Feature> All { get; } =
     [
-        CreateDisaster("a blackout of a pair", oneIn: 20, draft => draft.IsPair, AddBlackout),
-        CreateDisaster("a pair that serves by turns", oneIn: 12, draft => draft.IsPair, AddAlternatingService),
+        CreateDisaster("a blackout of a pair", oneIn: 20, draft => draft.IsTwoNode, AddBlackout),
+        CreateDisaster("a pair that serves by turns", oneIn: 12, draft => draft.IsTwoNode, AddAlternatingService),
         CreateDisaster("a lost majority", oneIn: 25, draft => draft.Members.Length > 1, AddLostMajority),
         CreateDisaster("a restore", oneIn: 50, _ => true, draft =>
         {
@@ -45,9 +46,9 @@ internal static class DisasterFeatures
     /// <summary>Powers off both nodes of a pair. One returns alone, and the operator confirms its peer off.</summary>
     private static void AddBlackout(ScenarioDraft draft)
     {
-        var survivor = draft.OneOf(draft.Members);
+        var survivor = draft.ChooseOneOf(draft.Members);
         var peer = draft.Members.First(each => each != survivor);
-        var survivorFencesPeer = draft.OneOf("waits", "fences") == "fences";
+        var survivorFencesPeer = draft.ChooseOneOf("waits", "fences") == "fences";
         if (survivorFencesPeer) draft.AddStep("at: 150s, reconfigure: {wait-for-all: false}");
         draft.AddStep("at: 160s, power-off: all");
         draft.AddStep($"at: 161s, power-on: {survivor}");
@@ -58,7 +59,7 @@ internal static class DisasterFeatures
     /// <summary>Lets each node of a pair serve alone in turn. The first one then boots before its link is up.</summary>
     private static void AddAlternatingService(ScenarioDraft draft)
     {
-        var first = draft.OneOf(draft.Members);
+        var first = draft.ChooseOneOf(draft.Members);
         var second = draft.Members.First(each => each != first);
         draft.AddStep($"at: 140s, power-off: {second}");
         draft.AddStep("at: 175s, power-off: all");
@@ -74,12 +75,13 @@ internal static class DisasterFeatures
     /// </summary>
     private static void AddReinstallation(ScenarioDraft draft)
     {
-        var node = draft.OneOf(draft.Members);
+        var node = draft.ChooseOneOf(draft.Members);
         draft.AddStep("at: 120s, power-on: all");
         // The node's clock is wrong too, most often behind.
-        draft.AddStep($"at: 159s, clock-jump: {{node: {node}, by: \"{draft.OneOf("-2h", "-2h", "-900d", "1d")}\"}}");
+        draft.AddStep(
+            $"at: 159s, clock-jump: {{node: {node}, by: \"{draft.ChooseOneOf("-2h", "-2h", "-900d", "1d")}\"}}");
         draft.AddStep($"at: 160s, disk: {{node: {node}, how: reinstalled, takes: 1s..20s}}");
-        var doPeersRestart = draft.OneOf("run", "restart") == "restart";
+        var doPeersRestart = draft.ChooseOneOf("run", "restart") == "restart";
         if (doPeersRestart)
             draft.AddStep($"at: 160s..170s, kill: {{node: {FormatList(draft.Members.Except([node]))}, down-for: 1s}}");
     }
@@ -89,29 +91,29 @@ internal static class DisasterFeatures
     /// </summary>
     private static void AddRollback(ScenarioDraft draft)
     {
-        var node = draft.OneOf(draft.Members);
-        var isDuringWorkload = draft.OneOf("while clients work", "later") != "later";
-        var (crashSecond, rollbackSecond) = isDuringWorkload ? (6, 15) : (141, 180);
-        draft.AddStep($"at: 2s..{crashSecond - 1}s, disk: {{node: {node}, how: snapshot}}");
+        var node = draft.ChooseOneOf(draft.Members);
+        var isDuringWorkload = draft.ChooseOneOf("while clients work", "later") != "later";
+        var (restartSecond, rollbackSecond) = isDuringWorkload ? (6, 15) : (141, 180);
+        draft.AddStep($"at: 2s..{restartSecond - 1}s, disk: {{node: {node}, how: snapshot}}");
         if (isDuringWorkload)
             draft.AddWorkload(
                 $"id: regrouping, kind: quorum-members, clients: 24, keys: 12, until: {ScenarioDraft.WorkloadEnd}");
 
         // The restarted node is the rolled-back one at least half of the time.
-        var restarted = draft.OneOf(node, draft.OneOf(draft.Members));
-        draft.AddStep($"at: {crashSecond}s, kill: {{node: {restarted}, down-for: 100ms}}");
+        var restarted = draft.ChooseOneOf(node, draft.ChooseOneOf(draft.Members));
+        draft.AddStep($"at: {restartSecond}s, kill: {{node: {restarted}, down-for: 100ms}}");
         draft.AddStep($"at: {rollbackSecond}s, disk: {{node: {node}, how: rolled-back, takes: 1s..10s}}");
         draft.AddStep(
-            $"at: {rollbackSecond}s..{rollbackSecond + 10}s, kill: {{node: {draft.OneOf(draft.Members)}, "
+            $"at: {rollbackSecond}s..{rollbackSecond + 10}s, kill: {{node: {draft.ChooseOneOf(draft.Members)}, "
             + $"down-for: 1s..10s}}");
     }
 
     /// <summary>Replaces a majority of the machines. The new ones start before their uplink works.</summary>
     private static void AddRebuiltMajority(ScenarioDraft draft)
     {
-        var survivor = draft.OneOf(draft.Members);
+        var survivor = draft.ChooseOneOf(draft.Members);
         var lost = draft.Members.Where(each => each != survivor).Take(draft.Members.Length / 2 + 1).ToArray();
-        var how = draft.OneOf("replaced", "reinstalled");
+        var how = draft.ChooseOneOf("replaced", "reinstalled");
         if (how == "reinstalled") draft.AddStep("at: 145s, edit: property set initial-cluster-state=existing");
         draft.AddStep($"at: 160s, power-off: {FormatList(lost)}");
         draft.AddStep($"at: 160s, for: 50s, partition: [{FormatList(lost)}, {FormatList(draft.Nodes.Except(lost))}]");
@@ -134,7 +136,7 @@ internal static class DisasterFeatures
     /// </summary>
     private static void AddStoreOfPreviousCluster(ScenarioDraft draft)
     {
-        var nodeWithOldStore = draft.OneOf(draft.Members);
+        var nodeWithOldStore = draft.ChooseOneOf(draft.Members);
         draft.AddStep("at: 160s, power-off: all");
         draft.AddStep($"at: 160s, for: 80s, unplug: {nodeWithOldStore}");
         draft.AddStep(
@@ -149,8 +151,8 @@ internal static class DisasterFeatures
     /// </summary>
     private static void AddTwoRecoveries(ScenarioDraft draft)
     {
-        var firstSurvivor = draft.OneOf(draft.Members);
-        var secondSurvivor = draft.OneOf([.. draft.Members.Except([firstSurvivor])]);
+        var firstSurvivor = draft.ChooseOneOf(draft.Members);
+        var secondSurvivor = draft.ChooseOneOf([.. draft.Members.Except([firstSurvivor])]);
         foreach (var (startSecond, survivor) in new[] { (160, firstSurvivor), (195, secondSurvivor) })
         {
             draft.AddStep($"at: {startSecond}s, power-off: all");
@@ -160,7 +162,7 @@ internal static class DisasterFeatures
 
         draft.AddStep("at: 225s..235s, power-on: all");
         draft.AddStep("at: 258s, backup: all");
-        var resolvesByRestore = draft.OneOf("restore", "wipe") == "restore";
+        var resolvesByRestore = draft.ChooseOneOf("restore", "wipe") == "restore";
         if (resolvesByRestore)
         {
             draft.AddStep("at: 260s, restore: all");
@@ -186,7 +188,7 @@ internal static class DisasterFeatures
     /// </summary>
     private static void AddLostMajority(ScenarioDraft draft)
     {
-        var survivor = draft.OneOf(draft.Members);
+        var survivor = draft.ChooseOneOf(draft.Members);
         var lostMajority = draft.Members.Where(each => each != survivor).Take(draft.Members.Length / 2 + 1);
         var lostList = FormatList(lostMajority);
         draft.AddStep("at: 160s, power-off: all");

@@ -5,9 +5,10 @@ namespace Ocf.Scenarios;
 /// they rarely make a node miss much, or hit the other nodes just when it returns.
 /// </summary>
 /// <remarks>
-/// Each feature is drawn for one in <c>OneIn</c> of the generated scenarios that it <c>Fits</c>, and adds steps, written
-/// in YAML, to the scenario's draft. <c>IsLate</c> adds it after the other features, and <c>Excludes</c> names the
-/// features with which it is never combined. <c>OneOf</c> draws at random, so an item listed twice is twice as likely.
+/// Each feature is drawn for one in <c>OneIn</c> of the generated scenarios that it <c>Fits</c>, and adds steps,
+/// written in YAML, to the scenario's draft. <c>IsLate</c> adds it after the other features, and <c>Excludes</c> names
+/// the features with which it is never combined. <c>ChooseOneOf</c> draws at random, so an item listed twice is twice
+/// as likely.
 /// </remarks>
 internal static class OutageFeatures
 {
@@ -22,7 +23,7 @@ internal static class OutageFeatures
         new("a replaced disk", OneIn: 8, AddDiskReplacement)
         {
             IsLate = true,
-            Fits = draft => draft.IsPair || HasTwoEqualMembersAndQuorumRule(draft),
+            Fits = draft => draft.IsTwoNode || HasTwoEqualMembersAndQuorumRule(draft),
             Excludes =
             [
                 "failover without fencing", "a node that never starts", "unequal votes", "watchdogs",
@@ -44,7 +45,8 @@ internal static class OutageFeatures
     /// <summary>
     /// Chooses a member, preferring the first, which breaks ties and is the likeliest coordinator and primary.
     /// </summary>
-    private static string DrawVictim(ScenarioDraft draft) => draft.OneOf(draft.Members[0], draft.OneOf(draft.Members));
+    private static string DrawVictim(ScenarioDraft draft) =>
+        draft.ChooseOneOf(draft.Members[0], draft.ChooseOneOf(draft.Members));
 
     private static void FailPowerSwitches(ScenarioDraft draft, string timing)
     {
@@ -72,18 +74,18 @@ internal static class OutageFeatures
     private static void AddOutage(ScenarioDraft draft)
     {
         var node = DrawVictim(draft);
-        var others = $"[{string.Join(", ", draft.Members.Where(each => each != node))}]";
-        var (beginSecond, endSecond) = draft.OneOf("long", "short") == "long" ? (10, 34) : (16, 24);
+        var otherNodesYaml = $"[{string.Join(", ", draft.Members.Where(each => each != node))}]";
+        var (beginSecond, endSecond) = draft.ChooseOneOf("long", "short") == "long" ? (10, 34) : (16, 24);
         var timing = $"at: {beginSecond}s, for: {endSecond - beginSecond}s";
         draft.AddStep($"{timing}, unplug: {node}");
-        if (draft.OneOf("works", "works", "stalls") == "stalls")
+        if (draft.ChooseOneOf("works", "works", "stalls") == "stalls")
             draft.AddStep(
                 $"at: {beginSecond - 3}s..{beginSecond}s, for: {endSecond - beginSecond}s, disk: {{node: {node}, "
                 + $"how: stall}}");
-        switch (draft.OneOf("alone", "cascade", "devices"))
+        switch (draft.ChooseOneOf("alone", "cascade", "devices"))
         {
             case "cascade":
-                draft.AddStep($"at: {beginSecond + 2}s..{beginSecond + 8}s, for: 5s..15s, unplug: {others}");
+                draft.AddStep($"at: {beginSecond + 2}s..{beginSecond + 8}s, for: 5s..15s, unplug: {otherNodesYaml}");
                 break;
             case "devices":
                 FailPowerSwitches(draft, timing);
@@ -91,9 +93,9 @@ internal static class OutageFeatures
         }
 
         draft.AddStep($"at: {endSecond}s, power-on: {node}");
-        var faultOnOthers = draft.OneOf("", "kill", "crash");
+        var faultOnOthers = draft.ChooseOneOf("", "kill", "crash");
         if (faultOnOthers != "")
-            draft.AddStep($"at: {endSecond - 1}s, {faultOnOthers}: {{node: {others}, down-for: 1s..5s}}");
+            draft.AddStep($"at: {endSecond - 1}s, {faultOnOthers}: {{node: {otherNodesYaml}, down-for: 1s..5s}}");
     }
 
     /// <summary>
@@ -102,7 +104,7 @@ internal static class OutageFeatures
     private static void AddOutOfMemory(ScenarioDraft draft)
     {
         var node = DrawVictim(draft);
-        var at = draft.OneOf("5s", "12s", "25s");
+        var at = draft.ChooseOneOf("5s", "12s", "25s");
         draft.AddStep($"at: {at}, kill: {{node: {node}, down-for: 100ms..1s}}");
         foreach (var resource in draft.Cluster.ItemsOf("resources").OfType<YamlMapping>())
             if (resource.Find("agent") is not null && resource.Find("clone") is null)

@@ -119,7 +119,7 @@ internal static class TargetedFaultFeatures
     {
         foreach (var startSecond in GetRepairStartSeconds(draft).ToList())
             AddFaultAfterTransition(draft, [.. AgreementTransitions, Transition.Change],
-                draft.OneOf($"{startSecond}s", $"{startSecond}s..{startSecond + 3}s"), $"{startSecond + 8}s");
+                draft.ChooseOneOf($"{startSecond}s", $"{startSecond}s..{startSecond + 3}s"), $"{startSecond + 8}s");
     }
 
     /// <summary>
@@ -129,24 +129,25 @@ internal static class TargetedFaultFeatures
     private static void AddFaultAfterTransition(
         ScenarioDraft draft, Transition[] transitions, string from, string until)
     {
-        var transition = draft.OneOf([.. transitions.Select(each => each.Name)]);
-        var node = draft.OneOf("any", "any", draft.OneOf(draft.Members));
-        var after = draft.OneOf("0ms..1ms", "0ms..5ms", "0ms..25ms");
+        var transition = draft.ChooseOneOf([.. transitions.Select(each => each.Name)]);
+        var node = draft.ChooseOneOf("any", "any", draft.ChooseOneOf(draft.Members));
+        var after = draft.ChooseOneOf("0ms..1ms", "0ms..5ms", "0ms..25ms");
         draft.AddStep(
-            $"when: '{transition}({node})', from: {from}, until: {until}, after: {after}, {draft.OneOf(Faults)}");
+            $"when: '{transition}({node})', from: {from}, until: {until}, after: {after}, {draft.ChooseOneOf(Faults)}");
     }
 
     /// <summary>Returns the transitions that this scenario causes in addition to those of every scenario.</summary>
     private static IEnumerable<Transition> GetScenarioTransitions(ScenarioDraft draft)
     {
         // Search the scenario's YAML for the steps and settings that lead to each transition.
-        var text = YamlWriter.Write(draft.File);
+        var scenarioYaml = YamlWriter.Write(draft.File);
         if (MentionsAny("reconfigure", "set-parameter", "edit:")) yield return Transition.Change;
         if (MentionsAny("promotable")) yield return Transition.Promotion;
         if (MentionsAny("dlm-locks", "fence_watchdog", "fence_poison_pill", "arbiters")) yield return Transition.Grant;
         if (MentionsAny("restart:", "cluster-stop", "without:")) yield return Transition.Detach;
 
-        bool MentionsAny(params string[] words) => words.Any(word => text.Contains(word, StringComparison.Ordinal));
+        bool MentionsAny(params string[] words) =>
+            words.Any(word => scenarioYaml.Contains(word, StringComparison.Ordinal));
     }
 
     /// <summary>The seconds at which an operator repairs a disaster.</summary>

@@ -14,7 +14,7 @@ internal static class OtherClusterFeature
     /// </summary>
     public static (string[] Resources, string[] Constraints) DrawService(ScenarioDraft draft)
     {
-        var isPromotable = draft.OneOf("plain", "promotable") != "plain";
+        var isPromotable = draft.ChooseOneOf("plain", "promotable") != "plain";
         const string plainAgent = "agent: 'ocf:heartbeat:Dummy'";
         const string promotableAgent = "agent: 'ocf:pacemaker:Stateful', clone: {promotable: true}";
         return (
@@ -31,9 +31,9 @@ internal static class OtherClusterFeature
     /// </summary>
     public static void Add(ScenarioDraft draft)
     {
-        var nodes = draft.OneOf("s1", "s1 s2", "s1 s2 s3", "s1 s2 s3").Split(' ');
+        var nodes = draft.ChooseOneOf("s1", "s1 s2", "s1 s2 s3", "s1 s2 s3").Split(' ');
         // On average, one node in three gets a clock that runs 9% slow.
-        var nodeEntries = nodes.Select(node => $"{node}: {{{draft.OneOf("", "", "clock: {drift: -90000ppm}")}}}");
+        var nodeEntries = nodes.Select(node => $"{node}: {{{draft.ChooseOneOf("", "", "clock: {drift: -90000ppm}")}}}");
         var (resources, constraints) = DrawService(draft);
         draft.SetIfAbsent(
             "other-cluster",
@@ -45,15 +45,15 @@ internal static class OtherClusterFeature
         for (var i = 0; i < 2; i++)
         {
             // "dc" selects whichever node is the coordinator.
-            var node = draft.OneOf(draft.OneOf(nodes), "dc");
+            var node = draft.ChooseOneOf(draft.ChooseOneOf(nodes), "dc");
             var duration = "for: 15s..70s";
-            draft.AddStep("at: 4s..40s, " + draft.OneOf(
+            draft.AddStep("at: 4s..40s, " + draft.ChooseOneOf(
                 "other-site: {grant: {ticket: geo}}",
                 $"{duration}, other-site: {{unplug: {node}}}",
                 $"{duration}, other-site: {{pause: {node}}}",
                 $"{duration}, other-site: {{disk: {{node: {node}, how: stall}}}}",
                 $"{duration}, other-site: {{fail-witness: {{how: cut, from: {node}}}}}",
-                $"other-site: {{{draft.OneOf("kill", "crash")}: {{node: all, down-for: 100ms..20s}}}}"));
+                $"other-site: {{{draft.ChooseOneOf("kill", "crash")}: {{node: all, down-for: 100ms..20s}}}}"));
         }
     }
 
@@ -69,9 +69,10 @@ internal static class OtherClusterFeature
         return nodes.Length switch
         {
             2 =>
-                $"quorum: {{two-node: true}}, fencing: [{{{draft.OneOf(powerDevice, powerDevice, storageDevice)}, "
+                $"quorum: {{two-node: true}}, fencing: "
+                + $"[{{{draft.ChooseOneOf(powerDevice, powerDevice, storageDevice)}, "
                 + $"delay: {{s1: 6s}}}}]",
-            3 => $"fencing: [{{{draft.OneOf(powerDevice, storageDevice, watchdogDevice)}}}]",
+            3 => $"fencing: [{{{draft.ChooseOneOf(powerDevice, storageDevice, watchdogDevice)}}}]",
             _ => $"fencing: [{{{powerDevice}}}]",
         };
     }

@@ -64,10 +64,10 @@ internal sealed class SiteCapability
     public string? StrandedResourceId => (
         from resourceGroup in _ticketGroups
         // StartedMembers counts the members before the first one whose target role is Stopped.
-        from referenceNode in resourceGroup.Members.Take(resourceGroup.StartedMembers)
-        where _site.IsWanted(resourceGroup.Index) && _site.ActiveOn(referenceNode.Index).IsEmpty
-        where _quorateNodes.Where(node => !IsExcluded(referenceNode.Index, node)).IsEmpty
-        select referenceNode.Id).FirstOrDefault();
+        from resource in resourceGroup.Members.Take(resourceGroup.StartedMembers)
+        where _site.IsWanted(resourceGroup.Index) && _site.ActiveOn(resource.Index).IsEmpty
+        where _quorateNodes.Where(node => !IsExcluded(resource.Index, node)).IsEmpty
+        select resource.Id).FirstOrDefault();
 
     /// <summary>
     /// Returns whether the site has quorum, and an exemption excuses it from starting the ticket's groups or from

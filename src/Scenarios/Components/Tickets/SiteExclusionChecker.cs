@@ -42,16 +42,16 @@ internal sealed class SiteExclusionChecker(ITruth truth) : IChecker
     private string? CheckTicket(ArbitratedTicket ticket, IServiceTruth home, ITicketTruth ticketState)
     {
         var homeUses = _usageTracker.ListUses(home, ticket);
-        var rivals = ticketState.OtherSites.Where(each => each.Ticket == ticket.Id && each.IsActive).ToList();
-        IsExercised |= rivals.Count > 0 || homeUses.Count > 0;
-        foreach (var (index, rival) in rivals.Index())
+        var activeRivals = ticketState.OtherSites.Where(each => each.Ticket == ticket.Id && each.IsActive).ToList();
+        IsExercised |= activeRivals.Count > 0 || homeUses.Count > 0;
+        foreach (var (index, rival) in activeRivals.Index())
         {
             // Compare the rival with the home site.
             if (_usageTracker.FindUnexcusedUse(homeUses) is { } use && !AreAllUsesExempt(rival))
                 return $"{use}, while {rival.Name} uses the ticket {ticket.Id}{DescribeUse(rival)}";
 
             // Compare the rival with each later rival.
-            var laterRivals = rivals.Skip(index + 1);
+            var laterRivals = activeRivals.Skip(index + 1);
             var other = laterRivals.FirstOrDefault(each => !AreAllUsesExempt(each) && !AreAllUsesExempt(rival));
             if (other is not null) return $"{rival.Name} and {other.Name} both use the ticket {ticket.Id}";
         }

@@ -94,8 +94,10 @@ internal static class TicketsTestbed
     private static void AddResourceFailures(ScenarioDraft draft)
     {
         // The failing starts always begin before the resource dies.
-        var (startFailsAt, diesAt) = draft.OneOf("early", "late") == "early" ? ("4s", "5s..9s") : ("20s", "21s..30s");
-        var affectedSites = draft.File.Find("other-cluster") is null ? "here" : draft.OneOf("here", "there", "both");
+        var (startFailsAt, diesAt) =
+            draft.ChooseOneOf("early", "late") == "early" ? ("4s", "5s..9s") : ("20s", "21s..30s");
+        var affectedSites =
+            draft.File.Find("other-cluster") is null ? "here" : draft.ChooseOneOf("here", "there", "both");
         (string, string)[] faults =
             [($"at: {startFailsAt}, for: 20s..70s", "action: start"), ($"at: {diesAt}", "how: die")];
         foreach (var (time, fault) in faults)
@@ -110,7 +112,7 @@ internal static class TicketsTestbed
     private static void AddCutFromArbiters(ScenarioDraft draft)
     {
         // "dc" selects the coordinator. It is listed twice, so that it is drawn in two of three runs.
-        var member = draft.OneOf("dc", "dc", draft.OneOf(draft.Members));
+        var member = draft.ChooseOneOf("dc", "dc", draft.ChooseOneOf(draft.Members));
         var ticket = draft.Cluster.ItemsOf("tickets").OfType<YamlMapping>().First();
         foreach (var host in ticket.ItemsOf("arbiters").OfType<YamlMapping>().Select(each => each.TextOf("host")))
             draft.AddStep($"at: 4s..9s, for: 30s..70s, fail-witness: {{how: cut, name: {host}, from: {member}}}");
@@ -125,9 +127,10 @@ internal static class TicketsTestbed
             .Select(each => $"{{host: {each.TextOf("host")}}}");
         var (expire, acquireAfter) = GetLeaseSeconds(draft);
         var sharedKeys = $"sites: [{string.Join(", ", sites)}], arbiters: [{string.Join(", ", arbiters)}], "
-            + $"expire: {expire + 2}s, acquire-after: {acquireAfter + 2}s, renewal-freq: {draft.OneOf("1s", "4s")}";
-        var tickets = $"{{id: geo, {sharedKeys}}}" + draft.OneOf("", $", {{id: spare, {sharedKeys}}}");
-        draft.AddStep($"at: 3s..25s, {draft.OneOf("for: 1s..15s, ", "")}reconfigure: {{tickets: [{tickets}]}}");
+            + $"expire: {expire + 2}s, acquire-after: {acquireAfter + 2}s, renewal-freq: "
+            + $"{draft.ChooseOneOf("1s", "4s")}";
+        var tickets = $"{{id: geo, {sharedKeys}}}" + draft.ChooseOneOf("", $", {{id: spare, {sharedKeys}}}");
+        draft.AddStep($"at: 3s..25s, {draft.ChooseOneOf("for: 1s..15s, ", "")}reconfigure: {{tickets: [{tickets}]}}");
     }
 
     /// <summary>
@@ -146,11 +149,11 @@ internal static class TicketsTestbed
     {
         var (expire, acquireAfter) = GetLeaseSeconds(draft);
         // A choice that is listed twice is drawn twice as often.
-        var arbiters = draft.OneOf("a1", "a1 a2 a3", "a1 a2 a3", "a1 a2 a3 a4 a5").Split(' ');
+        var arbiters = draft.ChooseOneOf("a1", "a1 a2 a3", "a1 a2 a3", "a1 a2 a3 a4 a5").Split(' ');
         draft.Set("name", "north");
         draft.Add(
             "tickets",
-            $"id: geo, sites: [{draft.OneOf("north, south", "south, north", "west, north, south")}], "
+            $"id: geo, sites: [{draft.ChooseOneOf("north, south", "south, north", "west, north, south")}], "
             + $"arbiters: [{string.Join(", ", arbiters.Select(each => $"{{host: {each}}}"))}], "
             + $"expire: {expire}s, acquire-after: {acquireAfter}s, renewal-freq: 2s");
         var (resources, constraints) = OtherClusterFeature.DrawService(draft);
@@ -158,25 +161,26 @@ internal static class TicketsTestbed
         foreach (var constraint in constraints) draft.Add("constraints", constraint);
 
         // Either this site is granted the ticket, or the other site acquires it.
-        draft.AddStep($"at: 1s..3s, {draft.OneOf("grant: {ticket: geo}", "grant: {ticket: geo}", "other-site: take")}");
+        draft.AddStep(
+            $"at: 1s..3s, {draft.ChooseOneOf("grant: {ticket: geo}", "grant: {ticket: geo}", "other-site: take")}");
 
         // Add longer faults, because the swarm's own are too short for a lease to pass to another site.
         for (var i = 0; i < 4; i++)
         {
-            var arbiter = draft.OneOf(arbiters);
-            var from = draft.OneOf(draft.Members);
-            draft.AddStep("at: 4s..40s, " + draft.OneOf(
+            var arbiter = draft.ChooseOneOf(arbiters);
+            var from = draft.ChooseOneOf(draft.Members);
+            draft.AddStep("at: 4s..40s, " + draft.ChooseOneOf(
                 "other-site: take",
                 "for: 1s..10s, revoke: {ticket: geo}",
-                $"for: 5s..60s, other-site: {draft.OneOf("cut", "crash")}",
+                $"for: 5s..60s, other-site: {draft.ChooseOneOf("cut", "crash")}",
                 $"fail-witness: {{how: wipe, name: {arbiter}}}",
-                $"for: 1s..40s, fail-witness: {{how: {draft.OneOf("down", "hang", "crash-on-write")}, "
+                $"for: 1s..40s, fail-witness: {{how: {draft.ChooseOneOf("down", "hang", "crash-on-write")}, "
                 + $"name: {arbiter}}}",
                 $"for: 5s..60s, fail-witness: {{how: cut, name: {arbiter}, from: {from}}}"));
         }
 
         // In half of the runs, also cut the whole site off from all arbiters.
-        if (draft.OneOf("connected", "isolated") == "connected") return;
+        if (draft.ChooseOneOf("connected", "isolated") == "connected") return;
         var members = string.Join(", ", draft.Members);
         foreach (var arbiter in arbiters)
             draft.AddStep($"at: 4s..9s, for: 30s..70s, fail-witness: {{how: cut, name: {arbiter}, from: [{members}]}}");

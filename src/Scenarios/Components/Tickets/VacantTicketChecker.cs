@@ -95,11 +95,11 @@ internal sealed class VacantTicketChecker(ITruth truth) : IChecker
         // without a rival candidate every site is considered.
         var possiblyBlockingSites =
             simulatedSites.Where(site => rivalCandidate is null || rivalCandidate.AwaitedSite == site.Cluster.Name);
-        var isRevokedLeaseExcused = possiblyBlockingSites.Any(site =>
+        var isBlockingSiteExcused = possiblyBlockingSites.Any(site =>
             FailedStopExemption.ExcusesRevokedLease(truth, site)
             || FencingUnavailableExemption.ExcusesRevokedLease(truth, site));
         var candidateSite = rivalCandidate is null ? home : rivalCandidate.Cluster;
-        if (isRevokedLeaseExcused || IsSiteExcused(ticket, candidateSite)) return null;
+        if (isBlockingSiteExcused || IsSiteExcused(ticket, candidateSite)) return null;
         return $"no site holds the ticket {ticket.Id}, although {rivalCandidate?.Name ?? truth.Cluster.Name} could";
     }
 

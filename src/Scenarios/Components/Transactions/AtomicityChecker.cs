@@ -44,7 +44,7 @@ internal sealed class AtomicityChecker(IExactTruth truth) : IChecker
         // A store may have to wait for the outcome in two cases. First, no node can decide: there is no quorum, or one
         // node of a pair may lack what the other knows. Second, the transaction belongs to a history that was given up.
         var isExcused = NoDeciderExemption.ExcusesUndecidedTransaction(truth)
-            || SurvivorGivenUpExemption.Excuses(truth, truth.Transactions.AreInDoubtBranchesOrphaned);
+            || SurvivorGivenUpExemption.Excuses(truth, truth.Transactions.AreAllInDoubtBranchesOrphaned);
         return isExcused ? null : undecidedTransaction;
     }
 }

@@ -17,15 +17,15 @@ internal static class ZonesTestbed
     private static readonly string[] IncompatibleWithScopes =
         [.. IncompatibleWithZones, "watchdogs", "a poison pill", "mixed kinds of fencing", "no fencing"];
 
-    private static readonly Feature Zones = new("zones", OneIn: 4, AddZones)
+    private static readonly Feature ZonesFeature = new("zones", OneIn: 4, AddZones)
     {
         Fits = draft => draft.Members.Length > 2, Excludes = IncompatibleWithZones,
     };
 
-    private static readonly Feature Scopes = new("quorum scopes", OneIn: 1, AddScopes)
+    private static readonly Feature ScopesFeature = new("quorum scopes", OneIn: 1, AddScopes)
     {
         Fits = draft =>
-            draft.Has(Zones) && draft.GetSetting("properties", "no-quorum-policy") is not ("fence" or "ignore"),
+            draft.Has(ZonesFeature) && draft.GetSetting("properties", "no-quorum-policy") is not ("fence" or "ignore"),
         Excludes = IncompatibleWithScopes,
     };
 
@@ -33,19 +33,20 @@ internal static class ZonesTestbed
     {
         Features =
         [
-            Zones,
-            Scopes,
+            ZonesFeature,
+            ScopesFeature,
             new("a site is cut off", OneIn: 2, CutOffRandomSite)
             {
-                Fits = draft => draft.Has(Zones), Excludes = [.. IncompatibleWithZones, "failover without fencing"],
+                Fits = draft => draft.Has(ZonesFeature),
+                Excludes = [.. IncompatibleWithZones, "failover without fencing"],
             },
             new("a change of zones", OneIn: 3, ChangeZones)
             {
-                Fits = draft => draft.Has(Zones), Excludes = IncompatibleWithZones,
+                Fits = draft => draft.Has(ZonesFeature), Excludes = IncompatibleWithZones,
             },
             new("a change of scope", OneIn: 3, ChangeScope)
             {
-                Fits = draft => draft.Has(Scopes), Excludes = IncompatibleWithScopes,
+                Fits = draft => draft.Has(ScopesFeature), Excludes = IncompatibleWithScopes,
             },
         ],
     };
@@ -56,7 +57,7 @@ internal static class ZonesTestbed
     /// </summary>
     private static void ChangeZones(ScenarioDraft draft)
     {
-        var zonePaths = draft.Has(Scopes) ? DrawZonePaths(draft) : draft.OneOf(DrawZonePaths(draft), "");
+        var zonePaths = draft.Has(ScopesFeature) ? DrawZonePaths(draft) : draft.ChooseOneOf(DrawZonePaths(draft), "");
         draft.AddStep("at: 5s..25s, for: 3s..15s, reconfigure: {zones: " + $"[{zonePaths}]}}");
     }
 
@@ -73,11 +74,12 @@ internal static class ZonesTestbed
     private static string DrawZonePaths(ScenarioDraft draft)
     {
         // Half of the clusters may have a third site, north. One in three has racks.
-        var thirdSite = draft.OneOf("east", "north");
-        var hasRacks = draft.OneOf("flat", "flat", "racks") == "racks";
+        var thirdSite = draft.ChooseOneOf("east", "north");
+        var hasRacks = draft.ChooseOneOf("flat", "flat", "racks") == "racks";
         // Members[2..] serves only as a count: one random site for each member between the first and the last.
-        string[] sites = ["east", .. draft.Members[2..].Select(_ => draft.OneOf("east", "west", thirdSite)), "west"];
-        return string.Join(", ", sites.Select(site => hasRacks ? $"{site}/{draft.OneOf("a", "b", "c")}" : site));
+        string[] sites =
+            ["east", .. draft.Members[2..].Select(_ => draft.ChooseOneOf("east", "west", thirdSite)), "west"];
+        return string.Join(", ", sites.Select(site => hasRacks ? $"{site}/{draft.ChooseOneOf("a", "b", "c")}" : site));
     }
 
     /// <summary>
@@ -85,8 +87,8 @@ internal static class ZonesTestbed
     /// </summary>
     private static void AddScopes(ScenarioDraft draft)
     {
-        draft.Add("resources", $"id: roaming, {Dummy}" + draft.OneOf("", ", meta: {quorum-scope: west}"));
-        draft.Add("resources", "id: local, " + draft.OneOf(
+        draft.Add("resources", $"id: roaming, {Dummy}" + draft.ChooseOneOf("", ", meta: {quorum-scope: west}"));
+        draft.Add("resources", "id: local, " + draft.ChooseOneOf(
             $"{Dummy}, meta: {{quorum-scope: east}}",
             $"{Dummy}, meta: {{quorum-scope: east, allow-migrate: true}}",
             $"group: [{{id: local-a, {Dummy}}}, {{id: local-b, {Dummy}}}], meta: {{quorum-scope: east}}",
@@ -102,7 +104,7 @@ internal static class ZonesTestbed
     {
         if (!draft.Members.Any(node => GetSite(draft, node) == "north"))
         {
-            var scope = draft.OneOf("east", "west");
+            var scope = draft.ChooseOneOf("east", "west");
             draft.AddStep($"at: 5s..25s, for: 3s..15s, edit: resource update roaming meta quorum-scope={scope}");
             return;
         }
@@ -115,7 +117,7 @@ internal static class ZonesTestbed
     }
 
     private static void CutOffRandomSite(ScenarioDraft draft) =>
-        AddSitePartition(draft, draft.OneOf("east", "west"), "at: 5s..25s, for: 2s..15s");
+        AddSitePartition(draft, draft.ChooseOneOf("east", "west"), "at: 5s..25s, for: 2s..15s");
 
     private static string GetSite(ScenarioDraft draft, string node) => draft.GetNodeSetting(node, "zone").Split('/')[0];
 

@@ -70,7 +70,7 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
     /// the nodes that may have recovered from being degraded or lagging, and those that a command has freed.
     /// </summary>
     public NodeSet Arrived =>
-        (_arrived.ActiveOrRecent | Degraded | Lagging | truth.Exemptions.Commands.FreedNodes) & Present;
+        (_arrived.ActiveOrRecent | Degraded | Lagging | truth.Exemptions.Commands.NodesAvailableAgain) & Present;
 
     /// <summary>The nodes that may count as degraded for <c>sick-node-handover</c>.</summary>
     public NodeSet Degraded => _degraded.ActiveOrRecent;
@@ -162,7 +162,7 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
     /// </summary>
     public NodeSet? FindRemainingMembers(NodeId node)
     {
-        if (!HasWatchdog() || FindViewWith(node) is not { } view) return null;
+        if (!ClusterHasWatchdog() || FindViewWith(node) is not { } view) return null;
         var leaving = (view.Nodes - view.Remotes).Where(truth.IsLetGo);
         if (leaving.IsEmpty) return null;
 
@@ -302,7 +302,7 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
 
         // Waiting for a watchdog is also a fencing attempt, although no device sees it. So with a watchdog, each
         // restart of the node (its incarnation minus one) may have been one.
-        var possibleWatchdogResets = HasWatchdog() ? truth.LifeOf(node) - 1 : 0;
+        var possibleWatchdogResets = ClusterHasWatchdog() ? truth.LifeOf(node) - 1 : 0;
         var count = Math.Max(truth.FenceAttempts(node), possibleWatchdogResets);
         if (count > knownFencings.Count)
         {
@@ -312,7 +312,7 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
         return count >= FencingChanged.UnsteadyAfter && truth.Now - knownFencings.At <= UnsteadyWindow.Ticks;
     }
 
-    private bool HasWatchdog()
+    private bool ClusterHasWatchdog()
     {
         for (var i = 0; i < truth.Cluster.Fencing.Count; i++)
             if (truth.Cluster.Fencing[i].IsWatchdog)

@@ -19,18 +19,18 @@ internal static class RelatedGroups
         List<ResourceGroup> related = [group];
         // The list is also the work queue of a breadth-first search.
         for (var i = 0; i < related.Count; i++)
-        foreach (var (one, other) in constraints)
+        foreach (var (firstId, secondId) in constraints)
         {
-            if (FindOtherEnd(related[i], one, other) is not { } id) continue;
+            if (FindOtherEnd(related[i], firstId, secondId) is not { } id) continue;
             if (!related.Exists(each => each.Has(id))) related.Add(cluster.Groups[cluster.FindGroupWith(id)]);
         }
         return related;
     }
 
     /// <summary>Returns the opposite end of a constraint that names the group, or null if neither end does.</summary>
-    private static string? FindOtherEnd(ResourceGroup group, string one, string other)
+    private static string? FindOtherEnd(ResourceGroup group, string firstId, string secondId)
     {
-        if (group.Has(one)) return other;
-        return group.Has(other) ? one : null;
+        if (group.Has(firstId)) return secondId;
+        return group.Has(secondId) ? firstId : null;
     }
 }

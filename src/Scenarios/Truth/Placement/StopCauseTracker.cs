@@ -48,7 +48,7 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
     /// The last time at which something happened that may cause a move. While a cause is still going on, such as a
     /// degraded node, this is the current time.
     /// </summary>
-    public long ChangedAt { get; private set; }
+    public long LastCauseAt { get; private set; }
 
     /// <summary>Returns whether the failure of an action other than a stop gets the node fenced.</summary>
     public static bool FencesOnFailure(Resource resource) =>
@@ -150,7 +150,7 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
                 group.MayHaveExpiredFailure || group.HasDateChanged || group.HasUnknownDate || group.IsDisturbed;
         var lastCommandOrFaultAt = Math.Max(truth.Exemptions.Commands.ChangedAt, truth.LastFaultAt);
         var hasNewView = truth.NewlyInstalled.Count > 0;
-        ChangedAt = hasOngoingCause || hasNewView ? truth.Now : Math.Max(ChangedAt, lastCommandOrFaultAt);
+        LastCauseAt = hasOngoingCause || hasNewView ? truth.Now : Math.Max(LastCauseAt, lastCommandOrFaultAt);
     }
 
     /// <summary>Returns whether the group must leave the node, regardless of what other nodes offer.</summary>
@@ -220,7 +220,7 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
 
     private void Apply(AttributesChanged changed)
     {
-        ChangedAt = truth.Now;
+        LastCauseAt = truth.Now;
         // IsWhole marks a complete snapshot of the attributes. It does not say which attributes were changed or
         // removed, so all known attributes count as set now.
         if (changed.IsWhole)
@@ -277,7 +277,7 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
     private void RecordTicketChange(string ticket, bool isRevoked)
     {
         _ticketChangedAt[ticket] = truth.Now;
-        ChangedAt = truth.Now;
+        LastCauseAt = truth.Now;
         if (isRevoked) _ticketRevokedAt[ticket] = truth.Now;
         if (isRevoked) _revokedTickets.Add(ticket);
         else _revokedTickets.Remove(ticket);

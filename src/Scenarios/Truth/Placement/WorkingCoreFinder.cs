@@ -62,18 +62,18 @@ internal sealed class WorkingCoreFinder(ITruth truth)
         var core = NodeSet.Empty;
         foreach (var node in healthy)
         {
-            var group = NodeSet.Of(node);
+            var nodes = NodeSet.Of(node);
             foreach (var other in healthy)
                 if (other != node && truth.AreInContact(node, other))
-                    group += other;
-            if (!IsClique(group) || GetQuorumBasis(group) == Claim.None) continue;
+                    nodes += other;
+            if (!IsClique(nodes) || GetQuorumBasis(nodes) == Claim.None) continue;
             // A second candidate normally makes the core ambiguous. The exception is two disjoint candidates in a
             // cluster with quorum rules, because the rules must let one of them win. The candidate with the stronger
             // basis then becomes the core, so that the checker reports a run in which neither side wins.
-            var isSecondCandidate = !core.IsEmpty && core != group;
-            if (isSecondCandidate && (ExpectedWinners is null || core.Overlaps(group))) return NodeSet.Empty;
-            var hasStrongerReason = GetQuorumBasis(group) > GetQuorumBasis(core);
-            if (hasStrongerReason) core = group;
+            var isSecondCandidate = !core.IsEmpty && core != nodes;
+            if (isSecondCandidate && (ExpectedWinners is null || core.Overlaps(nodes))) return NodeSet.Empty;
+            var hasStrongerBasis = GetQuorumBasis(nodes) > GetQuorumBasis(core);
+            if (hasStrongerBasis) core = nodes;
         }
 
         if (core.IsEmpty) return core;
@@ -136,26 +136,26 @@ internal sealed class WorkingCoreFinder(ITruth truth)
 
         NodeSet GrowClique(NodeId first) =>
             runningNodes.Aggregate(
-                NodeSet.Of(first), (group, other) => IsClique(group + other) ? group + other : group);
+                NodeSet.Of(first), (nodes, other) => IsClique(nodes + other) ? nodes + other : nodes);
 
         bool IsLinkGoodOrCut(NodeId one, NodeId other) =>
             truth.AreInContact(one, other) || truth.AreCutForGood(one, other);
     }
 
     /// <summary>Returns the strongest reason why these nodes should have quorum.</summary>
-    private Claim GetQuorumBasis(NodeSet group)
+    private Claim GetQuorumBasis(NodeSet nodes)
     {
-        if (group.IsEmpty) return Claim.None;
-        if (ExpectedWinners is not null && truth.Quorate(group.Lowest) && truth.HaveOneView(group))
+        if (nodes.IsEmpty) return Claim.None;
+        if (ExpectedWinners is not null && truth.Quorate(nodes.Lowest) && truth.HaveOneView(nodes))
             return Claim.Quorate;
-        if (ExpectedWinners?.MustGetQuorum(group) == true) return Claim.Rule;
-        return HasMajority(group) ? Claim.Votes : Claim.None;
+        if (ExpectedWinners?.MustGetQuorum(nodes) == true) return Claim.Rule;
+        return HasMajority(nodes) ? Claim.Votes : Claim.None;
     }
 
-    private bool IsClique(NodeSet group)
+    private bool IsClique(NodeSet nodes)
     {
-        foreach (var left in group)
-        foreach (var right in group)
+        foreach (var left in nodes)
+        foreach (var right in nodes)
             if (left.Index < right.Index && !truth.AreInContact(left, right))
                 return false;
         return true;
@@ -165,18 +165,18 @@ internal sealed class WorkingCoreFinder(ITruth truth)
     /// Returns whether the nodes have a majority of the votes. With <c>two-node</c>, one node is enough if the other is
     /// off, or if it has quorum already.
     /// </summary>
-    public bool HasMajority(NodeSet group)
+    public bool HasMajority(NodeSet nodes)
     {
-        group -= truth.RemoteNodes;
-        if (group.IsEmpty) return false;
+        nodes -= truth.RemoteNodes;
+        if (nodes.IsEmpty) return false;
         if (truth.Cluster.Quorum.TwoNode)
-            return group.Count == 2 || AreAllOthersOff(group) || truth.Quorate(group.Lowest);
-        return VoteMajority.IsHeldBy(group, truth.Cluster);
+            return nodes.Count == 2 || AreAllOthersOff(nodes) || truth.Quorate(nodes.Lowest);
+        return VoteMajority.IsHeldBy(nodes, truth.Cluster);
     }
 
-    private bool AreAllOthersOff(NodeSet group)
+    private bool AreAllOthersOff(NodeSet nodes)
     {
-        foreach (var node in truth.Cluster.MemberNodes - truth.RemovedNodes - group)
+        foreach (var node in truth.Cluster.MemberNodes - truth.RemovedNodes - nodes)
             if (truth.HasPower(node))
                 return false;
         return true;

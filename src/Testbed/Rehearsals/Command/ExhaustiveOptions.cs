@@ -54,7 +54,7 @@ internal sealed class ExhaustiveOptions
 
     /// <summary>Runs the exhaustive rehearsal, or this shard of it.</summary>
     /// <exception cref="CommandFailure">No service runs, or the cluster is too large.</exception>
-    public FaultMatrix Search(
+    public FaultMatrix RunSearch(
         ParseResult parsed, RehearsedInput input, KnownTimes knownTimes, SeedSet seeds, double? minutes,
         Terminal terminal,
         CancellationToken stop)
@@ -62,7 +62,7 @@ internal sealed class ExhaustiveOptions
         // Origin is set if the cluster was imported from Pacemaker. In a two-node cluster, Pacemaker gives neither node
         // a head start when both fence each other, so Ocf's head start (the "pair lead") is turned off.
         var cluster = RehearsedCluster.Prepare(
-            input.Source.Cluster, knownTimes with { DisablesPairLead = input.Origin is not null });
+            input.Source.Cluster, knownTimes with { DisablesPairHeadStart = input.Origin is not null });
         if (cluster.RunningServices.Count == 0)
             throw new CommandFailure(
                 ExitCode.Usage, "no service runs even without a fault; a rehearsal without --exhaustive says why");
@@ -76,11 +76,12 @@ internal sealed class ExhaustiveOptions
     /// <summary>Returns the sentences of the report that qualify its results.</summary>
     private static string[] ListAssumptions(RehearsedInput input, RehearsedCluster cluster)
     {
-        var given = input.Source.Cluster;
+        var configuration = input.Source.Cluster;
         var remarks = input.Source.Remarks;
         var assumptions = new List<string>();
-        var unfenceable = given.AllNodes.Where(node => !given.LevelsOf(node).Any()).Select(given.NameOf);
-        if (given.Properties.FencingEnabled && unfenceable.Length > 0)
+        var unfenceable =
+            configuration.AllNodes.Where(node => !configuration.LevelsOf(node).Any()).Select(configuration.NameOf);
+        if (configuration.Properties.FencingEnabled && unfenceable.Length > 0)
             assumptions.Add(
                 $"No device can fence {Rehearsal.FormatList(unfenceable)}, so what runs there is not recovered.");
         assumptions.AddRange(
@@ -89,7 +90,7 @@ internal sealed class ExhaustiveOptions
         assumptions.AddRange(remarks.Where(each => each.IsAssumption).Select(each => $"Of the import: {each.What}."));
         if (remarks.Count > 0)
             assumptions.Add($"The import has {HumanFormat.Count(remarks.Count, "remark")}, which 'ocf import' prints.");
-        assumptions.AddRange(new Assumptions(given, cluster).ListAll());
+        assumptions.AddRange(new Assumptions(configuration, cluster).ListAll());
         return [.. assumptions];
     }
 }

@@ -61,7 +61,7 @@ internal static class RehearseCommand
                 // An exhaustive rehearsal combines the faults with each other, and reports a matrix of the results.
                 var searchSeeds = parsed.GetValue(seeds) ?? SeedSet.One;
                 var matrix = exhaustive
-                    .Search(parsed, input, knownTimes, searchSeeds, parsed.GetValue(minutes), terminal, stop)
+                    .RunSearch(parsed, input, knownTimes, searchSeeds, parsed.GetValue(minutes), terminal, stop)
                     .WithLimit(maxDowntime);
                 var matrixOutput = reportOptions.CreateMatrixOutput(parsed, exhaustive.GetJobs(parsed));
                 return Task.FromResult(matrixOutput.Write(matrix, terminal, stop));
@@ -102,6 +102,6 @@ internal static class RehearseCommand
             devices is null ? new() : DeviceMeasureCommand.ReadModels(devices, terminal), source.History)
         {
             // The import makes a remark about SBD's "msgwait", the wait after a poison pill, if it had to estimate it.
-            IsPillEstimated = source.Remarks.Any(each => each.What.Contains("msgwait", StringComparison.Ordinal)),
+            IsPillWaitEstimated = source.Remarks.Any(each => each.What.Contains("msgwait", StringComparison.Ordinal)),
         };
 }

@@ -28,7 +28,7 @@ internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpa
     private readonly Stopwatch _clock = Stopwatch.StartNew();
     private volatile bool _isInterrupted;
 
-    private bool IsTimeUp => _isInterrupted || _clock.Elapsed >= timeLimit;
+    private bool ShouldEndSearch => _isInterrupted || _clock.Elapsed >= timeLimit;
 
     /// <exception cref="CommandFailure">The cluster is too large.</exception>
     public FaultMatrix Run(IReadOnlyList<string> assumptions, Shard shard, int jobs, Terminal terminal)
@@ -107,7 +107,7 @@ internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpa
         void RecordSettledState(IFacts facts)
         {
             applicableFaults.UnionWith(space.Faults.Where(each => each.IsApplicable(facts)));
-            roles.AddRange(facts.Nodes.Select(node => (node, NodeSymmetry.RoleOf(node, facts))));
+            roles.AddRange(facts.Nodes.Select(node => (node, NodeSymmetry.DescribeRole(node, facts))));
         }
     }
 
@@ -119,7 +119,8 @@ internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpa
         {
             // Exhausted means that every sequence of the cell has run.
             cell.Exhausted =
-                !IsTimeUp && seeds.All().All(seed => CoyoteSearch.RunExhaustively(choose => RunSequence(seed, choose)));
+                !ShouldEndSearch
+                    && seeds.All().All(seed => CoyoteSearch.RunExhaustively(choose => RunSequence(seed, choose)));
         }
         catch (OperationCanceledException) when (!stop.IsCancellationRequested)
         {
@@ -130,7 +131,7 @@ internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpa
 
         void RunSequence(ulong seed, Func<int, int> choose)
         {
-            if (IsTimeUp || stop.IsCancellationRequested) throw new OperationCanceledException();
+            if (ShouldEndSearch || stop.IsCancellationRequested) throw new OperationCanceledException();
             var sequence = new FaultSequence(space, [first, second], choose);
             if (sequence.Execute(seed) is { } outcome) cell.Add(outcome);
             cell.ChoicePoints += sequence.NewChoicePoints;
@@ -157,9 +158,10 @@ internal sealed class ExhaustiveSearch(SearchSpace space, SeedSet seeds, TimeSpa
             + $"{HumanFormat.Duration(space.Waits.Down)} while a service is down";
         if (space.Cluster.Original.AllNodes.Count > FaultCatalog.MaxNodesForAllSplits)
             yield return "all splits with several nodes on each side, to that into the first and the second half";
-        var twins = faults.Count(each => each.SameAs is not null);
-        if (twins > 0)
-            yield return $"{HumanFormat.Count(twins, "first fault")}, to the same fault of a neighbour that "
+        var symmetricFaultCount = faults.Count(each => each.SameAs is not null);
+        if (symmetricFaultCount > 0)
+            yield return $"{HumanFormat.Count(symmetricFaultCount, "first fault")}, to the same fault of a "
+                + $"neighbour that "
                 + $"is configured "
                 + "alike and runs the same";
     }

@@ -30,11 +30,11 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
     private readonly NodeId[] _nodes = [.. rehearsed.Original.AllNodes.Select(node => node)];
     private readonly QuorumSurvey _quorum = new(rehearsed.Original);
 
-    public SearchedFault[] All() =>
+    public SearchedFault[] ListAll() =>
     [
-        .. ForEachNode(MachineFaults), .. LinkFaults(), .. SharedComponentFaults(),
-        .. rehearsed.RunningServices.SelectMany(ServiceFaults),
-        .. ForEachNode(OperatorCommandsFor), .. rehearsed.RunningServices.SelectMany(OperatorCommandsFor),
+        .. ForEachNode(ListMachineFaults), .. ListLinkFaults(), .. ListSharedComponentFaults(),
+        .. rehearsed.RunningServices.SelectMany(ListServiceFaults),
+        .. ForEachNode(ListOperatorCommands), .. rehearsed.RunningServices.SelectMany(ListOperatorCommands),
         new("maintenance-mode", "maintenance mode") { LastingSteps = ["maintenance-mode: true"] },
     ];
 
@@ -47,7 +47,7 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
         orderby each.Index
         select each.Item;
 
-    private IEnumerable<SearchedFault> MachineFaults(NodeId node, string name)
+    private IEnumerable<SearchedFault> ListMachineFaults(NodeId node, string name)
     {
         // NodesKeptOff are broken machines, which a fence device cannot boot again. RemovedNode marks a fault that
         // keeps a single node out of the cluster: NodeSymmetry reads the kind of fault and the node from it.
@@ -57,7 +57,7 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
         };
         yield return power;
         // A kernel panic differs from a power loss only if there is a kdump device, which confirms it after a while.
-        var kdumpSteps = BreakDevicesSteps(each => each.IsKdump, "slow, takes: 10s..20s");
+        var kdumpSteps = CreateDeviceFaultSteps(each => each.IsKdump, "slow, takes: 10s..20s");
         if (kdumpSteps.Length > 0)
             yield return power with
             {
@@ -78,21 +78,21 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
             LastingSteps = [$"{RehearsedFault.HangVerbFor(_cluster)}: {name}"],
             IsApplicable = facts => facts.IsUp(node),
         };
-        foreach (var fault in NodeComponentFaults(node, name)) yield return fault;
+        foreach (var fault in ListNodeComponentFaults(node, name)) yield return fault;
     }
 
-    private IEnumerable<SearchedFault> NodeComponentFaults(NodeId node, string name)
+    private IEnumerable<SearchedFault> ListNodeComponentFaults(NodeId node, string name)
     {
         // In a cluster of one node, unplugging cuts no link and the clients would still reach the node. So it also
         // loses its route to the clients.
-        string[] route = _nodes.Length == 1 ? [$"lose-route: {name}"] : [];
+        string[] loseRouteSteps = _nodes.Length == 1 ? [$"lose-route: {name}"] : [];
         yield return new($"network-{name}", $"{name} loses the network")
         {
             LastingSteps =
             [
-                .. BreakDevicesSteps(DeviceKinds.NeedsNetwork, $"error, from: {name}"), $"unplug: {name}",
-                .. ArbiterCutSteps(name),
-                .. route,
+                .. CreateDeviceFaultSteps(DeviceKinds.NeedsNetwork, $"error, from: {name}"), $"unplug: {name}",
+                .. CreateArbiterCutSteps(name),
+                .. loseRouteSteps,
             ],
             RemovedNode = ("network", node),
         };
@@ -100,14 +100,14 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
         if (_nodes.Length > 1 && _cluster.Fencing.Any(DeviceKinds.NeedsNetwork))
             yield return new($"cable-{name}", $"the cluster cable of {name} is pulled")
             {
-                LastingSteps = [$"unplug: {name}", .. ArbiterCutSteps(name)], RemovedNode = ("cable", node),
+                LastingSteps = [$"unplug: {name}", .. CreateArbiterCutSteps(name)], RemovedNode = ("cable", node),
             };
         yield return new($"processor-{name}", $"the processor of {name} is slow")
         {
             LastingSteps = [$"slow: {{node: {name}, takes: {FaultSizes.SlowProcessor}}}"],
             IsApplicable = facts => facts.IsUp(node),
         };
-        if (new RuleAttributes(_cluster).PlacedByConnectivity().Any())
+        if (new RuleAttributes(_cluster).FindResourcesPlacedByConnectivity().Any())
             yield return new($"route-{name}", $"{name} loses the route to its clients")
             {
                 LastingSteps = [$"lose-route: {name}"], Latency = _cluster.Resources.Max(each => each.Monitor),
@@ -115,7 +115,7 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
         if (_cluster.Fencing.Any(each => each.IsWatchdog && each.Targets.Contains(node)))
             yield return new($"watchdog-{name}", $"the watchdog driver of {name} fails")
             {
-                LastingSteps = BreakDevicesSteps(each => each.IsWatchdog, $"driver-error, from: {name}"),
+                LastingSteps = CreateDeviceFaultSteps(each => each.IsWatchdog, $"driver-error, from: {name}"),
                 Latency = rehearsed.HoldTime,
             };
         if (_cluster.Quorum.Witness is not null)
@@ -126,16 +126,16 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
     }
 
     /// <summary>Returns the steps that cut a node off from every arbiter.</summary>
-    private string[] ArbiterCutSteps(string node) =>
+    private string[] CreateArbiterCutSteps(string node) =>
         [.. _quorum.Arbiters.Select(host => $"fail-witness: {{how: cut, name: {Quote(host)}, from: {node}}}")];
 
     /// <summary>
     /// Lists the faults of links and networks. A cluster of two nodes needs fewer: its only link is covered by the
     /// split, and packet loss on one node equals loss on the other.
     /// </summary>
-    private IEnumerable<SearchedFault> LinkFaults()
+    private IEnumerable<SearchedFault> ListLinkFaults()
     {
-        foreach (var side in SplitSides())
+        foreach (var side in ListSplitSides())
         {
             var names = NamesOf(side);
             var otherNames = NamesOf(_cluster.AllNodes - side);
@@ -171,7 +171,7 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
     /// <summary>
     /// Returns the smaller side of each split. For equal halves, it returns the half with the first node.
     /// </summary>
-    private IEnumerable<NodeSet> SplitSides()
+    private IEnumerable<NodeSet> ListSplitSides()
     {
         var singles = _nodes.Select(node => NodeSet.Of(node)).ToList();
         var firstHalf = singles.Take(_nodes.Length / 2);
@@ -188,7 +188,7 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
     }
 
     /// <summary>Lists the faults of what the nodes share: power, disks, fence devices, witnesses and sites.</summary>
-    private IEnumerable<SearchedFault> SharedComponentFaults() =>
+    private IEnumerable<SearchedFault> ListSharedComponentFaults() =>
     [
         new("blackout", "all nodes lose power for 10 s") { TransientSteps = ["for: 10s, power-off: all"] },
         new("slow-disks", "all disks are slow")
@@ -205,22 +205,23 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
             {
                 LastingSteps = RehearsedFault.BreakDevices([device], "hang"),
             }),
-        .. _quorum.Arbiters.Select((host, i) => LossOfWitness($"arbiter-{i + 1}", "arbiter", host)),
-        .. _quorum.Disks.Select((path, i) => LossOfWitness($"disk-{i + 1}", "quorum disk", path)),
+        .. _quorum.Arbiters.Select((host, i) => CreateWitnessLoss($"arbiter-{i + 1}", "arbiter", host)),
+        .. _quorum.Disks.Select((path, i) => CreateWitnessLoss($"disk-{i + 1}", "quorum disk", path)),
         .. _quorum.Sites.Select(site =>
             new SearchedFault($"site-{site.Name.Replace('/', '-')}", $"the site {site.Name} is lost")
             {
                 LastingSteps =
                 [
                     // The devices that fence only nodes of this site are lost with it.
-                    .. BreakDevicesSteps(device => site.Nodes.Contains(device.Targets) && !device.IsWatchdog, "hang"),
+                    .. CreateDeviceFaultSteps(
+                        device => site.Nodes.Contains(device.Targets) && !device.IsWatchdog, "hang"),
                     $"power-off: [{NamesOf(site.Nodes)}]",
                 ],
                 NodesKeptOff = site.Nodes,
             }),
     ];
 
-    private SearchedFault LossOfWitness(string name, string kind, string witness) =>
+    private SearchedFault CreateWitnessLoss(string name, string kind, string witness) =>
         new(name, $"the {kind} {witness} is lost")
         {
             LastingSteps = [$"fail-witness: {{how: down, name: {Quote(witness)}}}"], Latency = _quorum.LongestLease,
@@ -231,9 +232,9 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
     /// faults hit one resource in each group: <c>Victims</c> are the resources whose death takes longest to notice,
     /// and <c>LastMembers</c> are the last enabled resources of the groups.
     /// </summary>
-    private IEnumerable<SearchedFault> ServiceFaults(RehearsedService service)
+    private IEnumerable<SearchedFault> ListServiceFaults(RehearsedService service)
     {
-        foreach (var (name, title, node, isRunning) in FaultTargetsOf(service))
+        foreach (var (name, title, node, isRunning) in ListFaultTargets(service))
         {
             yield return new($"death-{name}", $"{title} dies")
             {
@@ -255,7 +256,7 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
                        select FailResourceStep(each, node, $"action: {action}, how: hang"),
                 ],
                 IsApplicable = isRunning,
-                Latency = service.Victims.Max(each => service.MonitorIntervalOf(each) + each.MonitorTimeout),
+                Latency = service.Victims.Max(each => service.GetMonitorInterval(each) + each.MonitorTimeout),
             };
             if (_nodes.Length == 1) continue;
             // Make the stop action fail, and then put the node in standby, so that the cluster tries to stop it.
@@ -276,18 +277,18 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
     /// a replicated one. <c>Node</c> is a node's name, or <c>owner(id)</c>, which a scenario resolves to the node that
     /// runs the resource. <c>Runs</c> tests whether the service is active on the target.
     /// </summary>
-    private IEnumerable<(string Name, string Title, string Node, Func<IFacts, bool> Runs)> FaultTargetsOf(
+    private IEnumerable<(string Name, string Title, string Node, Func<IFacts, bool> Runs)> ListFaultTargets(
         RehearsedService service)
     {
         var lastMemberId = service.LastMembers.First().Id;
         return service.IsReplicated
             ? _nodes.Select(node => (
                 $"{service.Id}-{NameOf(node)}", $"{service.Id} on {NameOf(node)}", NameOf(node),
-                (Func<IFacts, bool>)(facts => ActiveOn(service, facts).Contains(node))))
-            : [(service.Id, service.Id, $"owner({lastMemberId})", facts => !ActiveOn(service, facts).IsEmpty)];
+                (Func<IFacts, bool>)(facts => GetActiveNodes(service, facts).Contains(node))))
+            : [(service.Id, service.Id, $"owner({lastMemberId})", facts => !GetActiveNodes(service, facts).IsEmpty)];
     }
 
-    private IEnumerable<SearchedFault> OperatorCommandsFor(NodeId node, string name)
+    private IEnumerable<SearchedFault> ListOperatorCommands(NodeId node, string name)
     {
         SearchedFault[] commands =
         [
@@ -303,7 +304,7 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
             };
     }
 
-    private IEnumerable<SearchedFault> OperatorCommandsFor(RehearsedService service)
+    private IEnumerable<SearchedFault> ListOperatorCommands(RehearsedService service)
     {
         var id = service.Id;
         var group = service.Groups[0].Id;
@@ -341,13 +342,13 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
     }
 
     /// <summary>Returns the nodes on which the last enabled resource of any group of the service is active.</summary>
-    private static NodeSet ActiveOn(RehearsedService service, IFacts facts) =>
+    private static NodeSet GetActiveNodes(RehearsedService service, IFacts facts) =>
         service.LastMembers.Aggregate(NodeSet.Empty, (all, each) => all | facts.ActiveOn(each.Index));
 
     private static string Quote(string text) => $"'{text.Replace("'", "''")}'";
 
     /// <summary>Returns the steps that make the matching fence devices fail in the given way.</summary>
-    private string[] BreakDevicesSteps(Func<FencingDevice, bool> predicate, string failureMode) =>
+    private string[] CreateDeviceFaultSteps(Func<FencingDevice, bool> predicate, string failureMode) =>
         RehearsedFault.BreakDevices(_cluster.Fencing.Where(predicate), failureMode);
 
     private string NameOf(NodeId node) => _cluster.NameOf(node);

@@ -40,7 +40,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
     /// The delay between an event and the action that it triggers. If both had the same time, the replay would run the
     /// step before the event.
     /// </summary>
-    private static readonly TimeSpan Tick = new(1);
+    private static readonly TimeSpan OneTick = new(1);
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
@@ -65,7 +65,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
     private SearchedFault? _nextFault;
 
     /// <summary>The broken machines, which must stay off until the repair even if a device reboots them.</summary>
-    private NodeSet _keptOff;
+    private NodeSet _nodesKeptOff;
 
     private bool _isInjectionScheduled;
 
@@ -106,7 +106,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
     /// Whether the sequence has only one fault, and that fault is not repaired yet. Such a run waits for longer than
     /// any timer of the cluster, so that each fault's late effects are seen at least once.
     /// </summary>
-    private bool IsLastingFaultAlone => !HasRepairBegun && _nextFault is null && _injected.Count == 1;
+    private bool IsSingleFaultInForce => !HasRepairBegun && _nextFault is null && _injected.Count == 1;
 
     /// <summary>
     /// The services that should be up: all except those that an operator has disabled, and those that depend on them.
@@ -137,7 +137,8 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
 
         // Find the longest outage among the services that recovered without help.
         var downtimes =
-            ExpectedServices.Except(_unrecovered).Select(service => (service, Time: Downtime(service))).ToList();
+            ExpectedServices.Except(_unrecovered).Select(service => (service, Time: GetTotalDowntime(service)))
+                .ToList();
         var (longestDown, downtime) = downtimes.DefaultIfEmpty().MaxBy(each => each.Time);
 
         // A "remedy" event means that the simulated operator has followed the advice of a node's status.
@@ -147,7 +148,8 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
         {
             Seed = seed,
             Faults = [.. _injected.Select(each => each.Fault.Title + each.When)],
-            Steps = [.. _steps.Select(each => $"{each}"), .. run.Verdict == Verdict.Failed ? FinalWaitStep() : []],
+            Steps =
+                [.. _steps.Select(each => $"{each}"), .. run.Verdict == Verdict.Failed ? CreateFinalWaitStep() : []],
             Broken = [.. Failure.FindAll(run).Select(ToBrokenInvariant)],
             Undecided = run.Undecided.Select(each => each.Why).FirstOrDefault(),
             Exemptions = [.. run.Promises.SelectMany(each => each.Exemptions).Distinct()],
@@ -171,7 +173,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
     /// Returns a step that makes the replay wait as long as this run did. A scenario ends when the cluster is calm, but
     /// the search may have waited longer for the failure.
     /// </summary>
-    private string[] FinalWaitStep() => _steps is [.., var last] && _lastPollTime > last.At
+    private string[] CreateFinalWaitStep() => _steps is [.., var last] && _lastPollTime > last.At
         ? [$"at: {TimeText.Write(_lastPollTime)}, wait: {{until: \"true\"}}"]
         : [];
 
@@ -179,7 +181,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
         _unrecovered.UnionWith(ExpectedServices.Where(service => !_observer.IsUp(service)));
 
     /// <summary>Returns the total downtime of a service since the first fault.</summary>
-    private TimeSpan Downtime(RehearsedService service) => _steps is [var first, ..]
+    private TimeSpan GetTotalDowntime(RehearsedService service) => _steps is [var first, ..]
         ? new(_observer.OutagesSince(service, first.At).Sum(each => each.Until - each.From))
         : TimeSpan.Zero;
 
@@ -188,7 +190,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
         _run = run;
         _onFinished = done;
         _nextFault = leadingFaults[0];
-        AwaitCalm();
+        PollUntilFinished();
     }
 
     /// <summary>Notes each change of the simulated world, and offers the next fault at a new transition.</summary>
@@ -200,8 +202,8 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
         if ((changed & (Aspect.Machines | Aspect.Resources | Aspect.Views)) != 0) _lastChange = Stage.Now;
 
         // A broken machine must stay off, even if a fence device has just switched it on.
-        var hasRevivedNode = (changed & Aspect.Machines) != 0 && !_keptOff.Where(Stage.Facts.HasPower).IsEmpty;
-        if (hasRevivedNode) Stage.Schedule(Tick, PowerOffRevivedNodes);
+        var hasRevivedNode = (changed & Aspect.Machines) != 0 && !_nodesKeptOff.Where(Stage.Facts.HasPower).IsEmpty;
+        if (hasRevivedNode) Stage.Schedule(OneTick, PowerOffRevivedNodes);
 
         if (_transitions.Observe(world, Stage.Facts, changed) is not { } transition) return;
         _lastChange = _lastNewTransition = Stage.Now;
@@ -211,7 +213,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
     /// <summary>Powers broken machines off again after a fence device has rebooted them.</summary>
     private void PowerOffRevivedNodes()
     {
-        if (_keptOff.Where(Stage.Facts.HasPower) is { IsEmpty: false } revived)
+        if (_nodesKeptOff.Where(Stage.Facts.HasPower) is { IsEmpty: false } revived)
             ExecuteStep(new PowerOff(NodeSelector.Of(revived)), $"power-off: {FormatNodeList(revived)}");
     }
 
@@ -223,7 +225,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
         var injectsNow = Choose(2) != 0;
         if (!injectsNow) return;
         _isInjectionScheduled = true;
-        Stage.Schedule(Tick, () => Inject(fault, when));
+        Stage.Schedule(OneTick, () => Inject(fault, when));
     }
 
     /// <summary>
@@ -246,7 +248,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
         _injected.Add((fault, when));
         _transitions.Reset();
         _isInjectionScheduled = false;
-        _keptOff |= fault.NodesKeptOff;
+        _nodesKeptOff |= fault.NodesKeptOff;
         _lastChange = _lastNewTransition = Stage.Now;
 
         // Lasting steps stay in force until the repair undoes them. Transient steps end by themselves.
@@ -278,7 +280,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
     }
 
     /// <summary>Polls the cluster, and calls <see cref="TryStartNextPhase"/> whenever it has settled.</summary>
-    private void AwaitCalm() => Stage.Schedule(PollInterval, () =>
+    private void PollUntilFinished() => Stage.Schedule(PollInterval, () =>
     {
         _lastPollTime = Stage.Now;
         // Stop at a fence loop: it never ends, and the rest of the run would reveal nothing more about the
@@ -292,7 +294,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
         var isReadyForNextPhase = !_isInjectionScheduled && IsCalm();
         var isFinished = isReadyForNextPhase && !TryStartNextPhase();
         if (isFinished) _onFinished();
-        else AwaitCalm();
+        else PollUntilFinished();
     });
 
     /// <summary>
@@ -302,31 +304,31 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
     private bool IsCalm()
     {
         var now = Stage.Now;
-        var waits = space.Waits;
+        var calmWaits = space.Waits;
 
         // Before the repair, keep waiting while the cluster must still recover a service in spite of the faults.
-        if (!HasRepairBegun && IsUnsatisfied(ServicesTestbed.ServedDuringFaults)) return false;
+        if (!HasRepairBegun && HasUnmetDemands(ServicesTestbed.ServedDuringFaults)) return false;
 
         // Busy is the longest wait. After it, the cluster counts as calm whatever the checks below would say.
-        if (now - _lastNewTransition >= waits.Busy) return true;
+        if (now - _lastNewTransition >= calmWaits.Busy) return true;
         var isAnyNodeBusy =
             World.Nodes.Any(node => node.IsBooting || (node.IsHealthy && node.Agents.IsRunningNonMonitorAction));
         if (isAnyNodeBusy) return false;
 
         // If everything is repaired and a service is still down, only the longest wait above ends the run. A hung call
         // to a fence device may outlast the repair, so it is too early to conclude that a command is needed.
-        var expected = HasRepairBegun ? ExpectedAfterRepair() : ExpectedServices;
+        var expected = HasRepairBegun ? GetServicesExpectedAfterRepair() : ExpectedServices;
         var isRecoveryPending = !expected.All(_observer.IsUp) || HasUnnoticedFailure();
         if (isRecoveryPending && IsFullyRepaired()) return false;
 
-        var wait = RequiredQuietTime(isRecoveryPending);
+        var wait = GetRequiredQuietTime(isRecoveryPending);
         // A fault may take some time to have any effect, so add the longest such latency.
         if (!HasRepairBegun) wait += _injected.Select(each => each.Fault.Latency).DefaultIfEmpty().Max();
         var isQuiet = now - _lastChange >= wait;
 
         // A looping cluster is never quiet. It gets the extra time of a service that is down to show something new.
-        var isOnlyRepeating = now - _lastNewTransition >= wait + waits.Down;
-        var hasStartupEnded = now >= waits.Start;
+        var isOnlyRepeating = now - _lastNewTransition >= wait + calmWaits.Down;
+        var hasStartupEnded = now >= calmWaits.Start;
         return hasStartupEnded && (isQuiet || isOnlyRepeating);
     }
 
@@ -341,23 +343,23 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
 
     /// <summary>Returns how long nothing must change before the cluster counts as calm in its current state.</summary>
     /// <param name="isRecoveryPending">Whether a service is down, or a resource has died unnoticed.</param>
-    private TimeSpan RequiredQuietTime(bool isRecoveryPending)
+    private TimeSpan GetRequiredQuietTime(bool isRecoveryPending)
     {
-        var waits = space.Waits;
-        if (IsLastingFaultAlone) return waits.Busy;
-        if (!_observer.UncleanNodes.IsEmpty) return waits.Unfenced;
+        var calmWaits = space.Waits;
+        if (IsSingleFaultInForce) return calmWaits.Busy;
+        if (!_observer.UncleanNodes.IsEmpty) return calmWaits.Unfenced;
         // Down is the wait while a recovery or a fencing may still come, and Up the wait while all is well.
-        return isRecoveryPending || _observer.MayFenceLater ? waits.Down : waits.Up;
+        return isRecoveryPending || _observer.MayFenceLater ? calmWaits.Down : calmWaits.Up;
     }
 
     /// <summary>Returns whether the invariant would demand more of the cluster if the run ended now.</summary>
-    private bool IsUnsatisfied(Promise invariant) => Stage is SimStage stage && stage.HasUnmetDemands(invariant);
+    private bool HasUnmetDemands(Promise invariant) => Stage is SimStage stage && stage.HasUnmetDemands(invariant);
 
     /// <summary>
     /// Returns the services that should be up during the repair. Those that an operator has disabled count only once
     /// all steps are reverted.
     /// </summary>
-    private IEnumerable<RehearsedService> ExpectedAfterRepair() =>
+    private IEnumerable<RehearsedService> GetServicesExpectedAfterRepair() =>
         _steps.Exists(each => each.Undo is not null) ? ExpectedServices : space.Cluster.RunningServices;
 
     /// <summary>Takes the next action once the cluster is calm: injects the next fault, or repairs.</summary>
@@ -379,7 +381,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
             // If a service is down although the cluster should have recovered it, a repair would hide that defect. So
             // end with the faults in force, and let the invariant 'converges' (L1) report it.
             var isServiceDown = !ExpectedServices.All(_observer.IsUp);
-            if (isServiceDown && IsUnsatisfied(ResourcesTestbed.Converges)) return false;
+            if (isServiceDown && HasUnmetDemands(ResourcesTestbed.Converges)) return false;
             RecordUnrecoveredServices();
         }
 
@@ -395,11 +397,11 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
     /// </summary>
     private bool TryRepair()
     {
-        _keptOff = NodeSet.Empty;
+        _nodesKeptOff = NodeSet.Empty;
         var willStartNodes = _repairAttempts < MaxRepairAttempts && !AreAllNodesUp();
         _repairAttempts++;
         var hasUndoneFaults = TryUndo(commands: false);
-        if (willStartNodes) Stage.Schedule(Tick, StartNodes);
+        if (willStartNodes) Stage.Schedule(OneTick, StartNodes);
         return hasUndoneFaults || willStartNodes || TryUndo(commands: true);
     }
 

@@ -23,19 +23,19 @@ internal sealed partial class MatrixFolder(string folder, MatrixReport report)
 
     /// <summary>Returns the command line that replays the scenario of a cell.</summary>
     public static string ReplayCommandOf(string folder, string id) =>
-        $"{CommandText.Program} sim run {CommandText.Quoted(Path.Combine(folder, $"{id}.yaml"))}";
+        $"{CommandText.Program} sim run {CommandText.QuoteForShell(Path.Combine(folder, $"{id}.yaml"))}";
 
-    /// <summary>Writes all files. Only the <paramref name="timelines"/> worst cells get a timeline page.</summary>
-    public void Save(int timelines, int jobs, Terminal terminal, CancellationToken stop)
+    /// <summary>Writes all files. Only the <paramref name="maxTimelines"/> worst cells get a timeline page.</summary>
+    public void Save(int maxTimelines, int jobs, Terminal terminal, CancellationToken stop)
     {
         // Delete old files, or the timeline of an earlier search would lie beside a new scenario of the same name.
         foreach (var path in Directory.GetFiles(folder)
             .Where(each => GeneratedFileName().IsMatch(Path.GetFileName(each))))
             File.Delete(path);
-        var ranked = report.Ranked.ToList();
+        var ranked = report.CellsWorstFirst.ToList();
         // Cells that break an invariant get their full timeline first.
         var cellsByPriority = report.Failures.Select(each => each.Cell).Concat(ranked.Select(each => each.Cell));
-        var idsWithTimeline = cellsByPriority.Select(report.IdOf).Distinct().Take(timelines).ToHashSet();
+        var idsWithTimeline = cellsByPriority.Select(report.IdOf).Distinct().Take(maxTimelines).ToHashSet();
 
         // Group the cells by row, each row in the order of the columns, and save the rows in parallel.
         var rows = ranked.OrderBy(each => report.NumberOf(each.Cell.Second)).ToLookup(each => each.Cell.First);
@@ -47,13 +47,13 @@ internal sealed partial class MatrixFolder(string folder, MatrixReport report)
             Path.Combine(folder, RehearsalFolder.IndexFile),
             page => new MatrixPage(report, page).WriteMatrix(hasRowPages: true));
 
-        int SaveRow(MatrixFault first)
+        int SaveRow(MatrixFault firstFault)
         {
-            var runs = rows[first.Name]
+            var runs = rows[firstFault.Name]
                 .Select(each => (each.Cell, each.Worst, SaveAndReplay(each.Cell, each.Worst, idsWithTimeline)));
             TextFile.Save(
-                Path.Combine(folder, MatrixPage.FileOfRow(report.NumberOf(first.Name))),
-                page => new MatrixPage(report, page).WriteRow(first, runs, idsWithTimeline));
+                Path.Combine(folder, MatrixPage.FileOfRow(report.NumberOf(firstFault.Name))),
+                page => new MatrixPage(report, page).WriteRow(firstFault, runs, idsWithTimeline));
             return 1; // The number of rows done, for the progress line.
         }
     }
@@ -62,23 +62,24 @@ internal sealed partial class MatrixFolder(string folder, MatrixReport report)
     /// Saves the scenario of a cell's worst run, and its timeline if the cell is in <paramref name="idsWithTimeline"/>.
     /// </summary>
     /// <returns>The key events of the run since the first fault, one line each.</returns>
-    private IEnumerable<string> SaveAndReplay(MatrixCell cell, SequenceOutcome worst, HashSet<string> idsWithTimeline)
+    private IEnumerable<string> SaveAndReplay(
+        MatrixCell cell, SequenceOutcome worstRun, HashSet<string> idsWithTimeline)
     {
         var id = report.IdOf(cell);
-        var text = report.ScenarioOf(cell, worst);
+        var text = report.ScenarioOf(cell, worstRun);
         TextFile.Save(Path.Combine(folder, $"{id}.yaml"), writer => writer.Write(text));
         var scenario = RehearsedCluster.ParseScenario(text);
         if (idsWithTimeline.Contains(id))
         {
             var timelinePath = Path.Combine(folder, $"{id}.html");
-            var timeline = TimelineRun.Record(scenario, worst.Seed, withChanges: false);
+            var timeline = TimelineRun.Record(scenario, worstRun.Seed, withChanges: false);
             TimelineFile.WriteTo(timelinePath, timeline with { Repeat = ReplayCommandOf(folder, id) });
         }
 
         // Replay the run, and keep its key events (Story) from the first fault on. The faults of the sequence are the
         // last steps of the scenario.
-        var run = ScenarioRunner.Run(scenario, worst.Seed);
-        var firstFaultIndex = scenario.Steps.Count - worst.Steps.Count;
+        var run = ScenarioRunner.Run(scenario, worstRun.Seed);
+        var firstFaultIndex = scenario.Steps.Count - worstRun.Steps.Count;
         var firstFaultAction = run.Deeds.FirstOrDefault(each => each.Step.Index >= firstFaultIndex);
         var events = run.Story.Where(each => each.Time >= firstFaultAction?.At.Ticks).ToList();
         var lines = events.Take(MaxEvents).Select(each => Describe(each, scenario)).Distinct();

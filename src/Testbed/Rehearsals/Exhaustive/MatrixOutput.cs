@@ -20,7 +20,7 @@ internal sealed record MatrixOutput(string? Format, string? Folder, int Timeline
         var report = new MatrixReport(matrix);
         if (Folder is not null)
         {
-            var shard = ShardOf(matrix);
+            var shard = GetShard(matrix);
             AtomicOutputFile.Write(CampaignFile.GetPath(Folder, shard), report.WriteJson);
             AtomicOutputFile.Write(
                 CampaignFile.GetPath(Folder, shard, JUnitDocument.FileName),
@@ -37,7 +37,7 @@ internal sealed record MatrixOutput(string? Format, string? Folder, int Timeline
         return matrix.ExitCode;
     }
 
-    public static Shard ShardOf(FaultMatrix matrix) => matrix.Shard is { } text
+    public static Shard GetShard(FaultMatrix matrix) => matrix.Shard is { } text
         ? Shard.Parse(text) ?? throw new FormatException($"'{text}' is no shard")
         : Shard.Whole;
 
@@ -47,7 +47,7 @@ internal sealed record MatrixOutput(string? Format, string? Folder, int Timeline
         try
         {
             var matrix = json.Deserialize(MatrixJson.Default.FaultMatrix) ?? throw new FormatException("it is null");
-            return matrix with { Shard = ShardOf(matrix) == Shard.Whole ? null : matrix.Shard };
+            return matrix with { Shard = GetShard(matrix) == Shard.Whole ? null : matrix.Shard };
         }
         catch (JsonException exception)
         {

@@ -18,11 +18,11 @@ internal sealed class MatrixPage(MatrixReport report, TextWriter page)
     public void WriteMatrix(bool hasRowPages)
     {
         WriteHead($"Combinations of faults in {_matrix.Cluster}");
-        var weakness = report.SingleFaultWarning is { } text ? $"<strong>{HtmlEncode(text)}</strong><br>" : "";
+        var warningHtml = report.SingleFaultWarning is { } text ? $"<strong>{HtmlEncode(text)}</strong><br>" : "";
         var verdictStyle = _matrix.ExitCode == ExitCode.Success ? "good" : "bad";
         page.WriteLine($"""
             <p><strong class="{verdictStyle}">{HtmlEncode(report.Verdict)}</strong>
-            <span class="quiet">{report.SizeText}</span><br>{weakness}{Rehearsal.Caveat}</p>
+            <span class="quiet">{report.SizeText}</span><br>{warningHtml}{Rehearsal.Caveat}</p>
             <p class="note">{string.Join("<br>", report.Totals.Select(HtmlEncode))}</p>
             """);
         WriteList("Broken invariants",
@@ -31,7 +31,7 @@ internal sealed class MatrixPage(MatrixReport report, TextWriter page)
             .Select(each => $"<span><i class=\"{each.Style}\">{each.Signs}</i> {each.Meaning}</span>");
         var columnHeaders = report.Columns.Select(each => each is null
             ? "<th scope=\"col\"><span>no second fault</span>"
-            : $"<th scope=\"col\"><span>{Label(each)}</span>");
+            : $"<th scope=\"col\"><span>{FormatLabel(each)}</span>");
         page.WriteLine($"""
             <p class="note keys">{string.Join('\n', legend)}</p>
             <div class="wide" tabindex="0"><table class="matrix">
@@ -40,10 +40,10 @@ internal sealed class MatrixPage(MatrixReport report, TextWriter page)
         foreach (var fault in _matrix.Faults.Where(each => each.CanBeFirst))
         {
             // A fault that is assumed to equal another one has no cells. Its row only refers to that other fault.
-            var cells = fault.SameAs is { } twin
-                ? $"<td class=\"twin\" colspan=\"{report.Columns.Count}\">as when {TitleOf(twin)}"
-                : string.Concat(report.Columns.Select(second => CellHtml(report.CellOf(fault, second), hasRowPages)));
-            page.WriteLine($"<tr><th scope=\"row\">{Label(fault)}" + cells);
+            var cells = fault.SameAs is { } equivalentFault
+                ? $"<td class=\"twin\" colspan=\"{report.Columns.Count}\">as when {TitleOf(equivalentFault)}"
+                : string.Concat(report.Columns.Select(second => RenderCell(report.CellOf(fault, second), hasRowPages)));
+            page.WriteLine($"<tr><th scope=\"row\">{FormatLabel(fault)}" + cells);
         }
 
         var linkNote = hasRowPages ? "It leads to the timeline of that run, and to a scenario that replays it." : "";
@@ -85,10 +85,10 @@ internal sealed class MatrixPage(MatrixReport report, TextWriter page)
     }
 
     /// <summary>Returns a fault's title with its number, which also appears in the file names of its cells.</summary>
-    private string Label(MatrixFault fault) => $"{report.NumberOf(fault.Name)}. {HtmlEncode(fault.Title)}";
+    private string FormatLabel(MatrixFault fault) => $"{report.NumberOf(fault.Name)}. {HtmlEncode(fault.Title)}";
 
     /// <summary>Returns the title of the fault with that name. Fault numbers start at 1.</summary>
-    private string TitleOf(string fault) => HtmlEncode(_matrix.Faults[report.NumberOf(fault) - 1].Title);
+    private string TitleOf(string faultName) => HtmlEncode(_matrix.Faults[report.NumberOf(faultName) - 1].Title);
 
     private void WriteHead(string title) => page.WriteLine(RehearsalPage.RenderHead(title));
 
@@ -98,7 +98,7 @@ internal sealed class MatrixPage(MatrixReport report, TextWriter page)
         if (list != "") page.WriteLine($"<h2>{title}</h2><ul>{list}</ul>");
     }
 
-    private string CellHtml(MatrixCell? cell, bool hasRowPages)
+    private string RenderCell(MatrixCell? cell, bool hasRowPages)
     {
         var (sign, style) = MatrixReport.SignOf(cell);
         if (cell?.Worst is not { } worst) return $"<td class=\"{style}\">{sign}";

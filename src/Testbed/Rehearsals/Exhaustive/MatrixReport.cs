@@ -46,7 +46,7 @@ internal sealed class MatrixReport(FaultMatrix matrix)
             + $"faults and commands{(matrix.Shard is { } shard ? $", shard {shard}" : "")}";
 
     /// <summary>Each cell with its worst run, sorted with the worst first.</summary>
-    public IEnumerable<(MatrixCell Cell, SequenceOutcome Worst)> Ranked =>
+    public IEnumerable<(MatrixCell Cell, SequenceOutcome Worst)> CellsWorstFirst =>
         from cell in matrix.Cells
         // A cell without runs has no worst run, and is left out.
         from worst in new[] { cell.Worst }.OfType<SequenceOutcome>()
@@ -58,7 +58,7 @@ internal sealed class MatrixReport(FaultMatrix matrix)
     /// the violation, and its cell is the simplest example: the one whose worst run has the fewest faults.
     /// </summary>
     public IEnumerable<(MatrixCell Cell, string Text)> Failures =>
-        from each in Ranked
+        from each in CellsWorstFirst
         from broken in each.Worst.Broken
         group (each.Cell, each.Worst, broken) by (broken.IsSafety, broken.Invariant, broken.Cause) into sameViolation
         orderby sameViolation.Key.IsSafety descending
@@ -68,8 +68,8 @@ internal sealed class MatrixReport(FaultMatrix matrix)
                 + $"{DescribeFaults(first.Worst)}: {first.broken.Explanation}. {sameViolation.Key.Cause}".TrimEnd());
 
     /// <summary>The cells that exceed <c>--max-downtime</c>, those with one fault first.</summary>
-    public IEnumerable<(MatrixCell Cell, string Text)> OverLimit =>
-        from each in Ranked
+    public IEnumerable<(MatrixCell Cell, string Text)> CellsOverDowntimeLimit =>
+        from each in CellsWorstFirst
         where matrix.ExceedsLimit(each.Cell)
         orderby each.Cell.Second is not null
         select (each.Cell, $"{DescribeFaults(each.Worst)}: {DescribeResult(each.Worst)}.");
@@ -84,7 +84,8 @@ internal sealed class MatrixReport(FaultMatrix matrix)
             if (matrix.Cells.Any(each => each.FailedRuns > 0))
                 return "No sequence that was tried is unsafe, but in some the cluster does not react as it should.";
             if (!matrix.Passed)
-                return $"The downtime exceeds the limit in {HumanFormat.Count(OverLimit.Count(), "cell")}.";
+                return $"The downtime exceeds the limit in "
+                    + $"{HumanFormat.Count(CellsOverDowntimeLimit.Count(), "cell")}.";
             if (matrix.ExitCode != ExitCode.Success)
                 return "No sequence that was tried breaks an invariant, but not all have a verdict.";
             if (matrix.Shard is not null) return "No sequence of this shard breaks an invariant.";
@@ -119,10 +120,11 @@ internal sealed class MatrixReport(FaultMatrix matrix)
             var survived = cellsByStyle["none"].Concat(cellsByStyle["time"]).Concat(cellsByStyle["long"]).ToList();
             var longest = survived.Select(each => each.WorstDowntimeSeconds).DefaultIfEmpty().Max();
             if (matrix.Cells.Any(each => each.FailedRuns > 0))
-                yield return $"cells that fail: {Count("unsafe")} unsafe, {Count("broken")} in liveness";
+                yield return $"cells that fail: {FormatCellCount("unsafe")} unsafe, "
+                    + $"{FormatCellCount("broken")} in liveness";
             yield return $"{HumanFormat.Count(survived.Count, "cell")} without an operator, down for at most "
-                + $"{FormatSeconds(longest)}; {Count("repair")} down until repaired; "
-                + $"{Count("command")} need a command after that";
+                + $"{FormatSeconds(longest)}; {FormatCellCount("repair")} down until repaired; "
+                + $"{FormatCellCount("command")} need a command after that";
 
             var unfinishedCells = matrix.Cells.Count(each => !each.Exhausted);
             var whyNotExhausted = unfinishedCells > 0
@@ -141,7 +143,7 @@ internal sealed class MatrixReport(FaultMatrix matrix)
             if (excusedRuns is { Excused: > 0, Line: { } line })
                 yield return $"{line}: {string.Join(", ", exemptions)}";
 
-            string Count(string style) => HumanFormat.Number(cellsByStyle[style].Count());
+            string FormatCellCount(string style) => HumanFormat.Number(cellsByStyle[style].Count());
         }
     }
 

@@ -25,14 +25,15 @@ internal sealed class MatrixText(MatrixReport report, Terminal terminal)
             _matrix.ExitCode == ExitCode.Success
                 ? terminal.ColorSuccess(report.Verdict)
                 : terminal.ColorFailure(report.Verdict);
-        if (report.SingleFaultWarning is { } weakness) verdict += $"\n{weakness}";
+        if (report.SingleFaultWarning is { } warning) verdict += $"\n{warning}";
         _output.WriteLine($"{verdict}\n{_matrix.Cluster}: {report.SizeText}\n{Rehearsal.Caveat}");
         if (_matrix.Shard is null) WriteTable();
         WriteList(
             "Broken invariants", report.Failures.Select(each => AppendReplayCommand(each.Cell, each.Text, folder)));
         WriteList(
             "The worst cells over the limit",
-            report.OverLimit.Take(MaxListed).Select(each => AppendReplayCommand(each.Cell, each.Text, folder)));
+            report.CellsOverDowntimeLimit.Take(MaxListed)
+                .Select(each => AppendReplayCommand(each.Cell, each.Text, folder)));
         WriteList("Assumed equal", _matrix.AssumedEqual);
         WriteList("Assumptions", _matrix.Assumptions);
         _output.WriteLine($"\n{string.Join('\n', report.Totals)}");
@@ -42,7 +43,7 @@ internal sealed class MatrixText(MatrixReport report, Terminal terminal)
             (null, null) => "With '--results DIR' each cell comes with its timeline and a scenario that replays it.",
             (null, _) => "With '--results DIR' the shard is kept for 'ocf sim merge'.",
             (_, null) => $"Each cell with its timeline: {Path.Combine(folder, RehearsalFolder.IndexFile)}",
-            _ => $"The shard is in {CampaignFile.GetPath(folder, MatrixOutput.ShardOf(_matrix))}",
+            _ => $"The shard is in {CampaignFile.GetPath(folder, MatrixOutput.GetShard(_matrix))}",
         });
     }
 
@@ -56,11 +57,11 @@ internal sealed class MatrixText(MatrixReport report, Terminal terminal)
     {
         _output.WriteLine();
         // Each column is one character wide, so its number is written vertically, one digit per header line.
-        for (var place = 0; place < _numberWidth && _matrix.Depth > 1; place++)
+        for (var digitIndex = 0; digitIndex < _numberWidth && _matrix.Depth > 1; digitIndex++)
         {
             // The first column, which Skip leaves out, is that of the first fault alone.
-            var digits = report.Columns.Skip(1).Select((_, i) => $"{i + 1}".PadLeft(_numberWidth)[place]);
-            var isLastLine = place == _numberWidth - 1;
+            var digits = report.Columns.Skip(1).Select((_, i) => $"{i + 1}".PadLeft(_numberWidth)[digitIndex]);
+            var isLastLine = digitIndex == _numberWidth - 1;
             _output.WriteLine(isLastLine
                 ? FormatRow("", "first fault", "alone", string.Concat(digits))
                 : FormatRow("", "", "", string.Concat(digits)));
@@ -69,7 +70,7 @@ internal sealed class MatrixText(MatrixReport report, Terminal terminal)
         foreach (var fault in _matrix.Faults)
         {
             var signs =
-                string.Concat(report.Columns.Skip(1).Select(second => ColoredSignOf(report.CellOf(fault, second))));
+                string.Concat(report.Columns.Skip(1).Select(second => FormatColoredSign(report.CellOf(fault, second))));
             var number = $"{report.NumberOf(fault.Name)}";
             // A fault that cannot come first, or that equals another fault, shows the reason instead of results.
             _output.WriteLine(report.WhyNoRow(fault) is { } why
@@ -96,7 +97,7 @@ internal sealed class MatrixText(MatrixReport report, Terminal terminal)
         var (sign, _) => $"{sign}",
     };
 
-    private string ColoredSignOf(MatrixCell? cell)
+    private string FormatColoredSign(MatrixCell? cell)
     {
         var sign = MatrixReport.SignOf(cell).Sign;
         return cell is { FailedRuns: > 0 } ? terminal.ColorFailure($"{sign}") : $"{sign}";

@@ -22,7 +22,7 @@ internal sealed class NodeSymmetry(SearchSpace space)
     /// Encodes what a node does in the settled cluster: whether it is the coordinator, and one letter for each resource
     /// (p for promoted, a for active, - for neither). Neighbours are symmetric only if this text is equal too.
     /// </summary>
-    public static string RoleOf(NodeId node, IFacts facts)
+    public static string DescribeRole(NodeId node, IFacts facts)
     {
         var isCoordinator = facts.ViewOf(node)?.Coordinator == node;
         return $"{isCoordinator} " + string.Concat(Enumerable.Range(0, facts.ResourceCount).Select(LetterOf));
@@ -38,7 +38,7 @@ internal sealed class NodeSymmetry(SearchSpace space)
     /// Returns an earlier fault that is symmetric to <c>fault</c>, and whose results can stand for both; null if there
     /// is none.
     /// </summary>
-    /// <param name="roles">For each node, the results of <see cref="RoleOf"/>, one for each seed.</param>
+    /// <param name="roles">For each node, the results of <see cref="DescribeRole"/>, one for each seed.</param>
     public SearchedFault? FindSymmetricFault(SearchedFault fault, ILookup<NodeId, string> roles)
     {
         // A full search (--full) uses no symmetry. Nor does a fault that does not keep exactly one node out.

@@ -35,7 +35,7 @@ internal sealed record CalmWaits(TimeSpan Start, TimeSpan Up, TimeSpan Down, Tim
         var detectionTime = LongestOf(
             from service in rehearsed.RunningServices
             from each in service.Members
-            select service.MonitorIntervalOf(each) * each.Watch.Failures + each.FailureTimeout);
+            select service.GetMonitorInterval(each) * each.Watch.Failures + each.FailureTimeout);
 
         // The rehearsal's Timeout, after which a service counts as lost, is a fixed base plus the cluster's timeouts.
         var clusterTimeouts = rehearsed.Timeout - RehearsedCluster.BaseTimeout;
@@ -68,7 +68,7 @@ internal sealed record CalmWaits(TimeSpan Start, TimeSpan Up, TimeSpan Down, Tim
 /// </summary>
 internal sealed class SearchSpace
 {
-    private readonly Dictionary<string, Step> _steps;
+    private readonly Dictionary<string, Step> _stepsByText;
 
     /// <param name="depth">The maximum number of faults in one run.</param>
     /// <param name="isFull">Disables the optional reductions of the search space.</param>
@@ -77,29 +77,30 @@ internal sealed class SearchSpace
         Cluster = cluster;
         Depth = depth;
         IsFull = isFull;
-        Faults = new FaultCatalog(cluster).All();
+        Faults = new FaultCatalog(cluster).ListAll();
         Waits = CalmWaits.ForCluster(cluster, isFull);
         // A run may take the longest wait after each fault, and six more such waits as a margin.
         var runLimit = TimeSpan.FromMinutes(Math.Ceiling((depth + 6) * Waits.Busy.TotalMinutes));
         Frame = new ScenarioFrame(
-            TimeText.Write(runLimit), cluster.Models.Text.TrimEnd(), RehearsedFault.InitialSteps(cluster.Original));
+            TimeText.Write(runLimit), cluster.Models.ScenarioText.TrimEnd(),
+            RehearsedFault.InitialSteps(cluster.Original));
 
         // Parse the steps of all faults once, by appending them to one scenario with placeholder times. A lasting step
         // is undone by a later repair, so it needs a placeholder duration too. A transient step ends by itself.
         var lasting = Faults.SelectMany(each => each.LastingSteps);
-        var passing = Faults.SelectMany(each => each.TransientSteps);
-        var steps = lasting.Select(each => $"for: 1s, {each}").Concat(passing)
+        var transient = Faults.SelectMany(each => each.TransientSteps);
+        var timedStepTexts = lasting.Select(each => $"for: 1s, {each}").Concat(transient)
             .Select(each => $"at: 1s, {each}").ToList();
-        var parsed = RehearsedCluster.ParseScenario(Frame.Write("exhaustive", comment: "", seed: 1, steps));
+        var parsed = RehearsedCluster.ParseScenario(Frame.Write("exhaustive", comment: "", seed: 1, timedStepTexts));
 
         // Index the parsed steps by their text. Several faults may share a step.
-        var textsWithSteps = lasting.Concat(passing).Zip(parsed.Steps.TakeLast(steps.Count));
-        _steps = textsWithSteps.DistinctBy(each => each.First).ToDictionary();
+        var textsWithSteps = lasting.Concat(transient).Zip(parsed.Steps.TakeLast(timedStepTexts.Count));
+        _stepsByText = textsWithSteps.DistinctBy(each => each.First).ToDictionary();
 
         // The base scenario is what remains without these steps and without claims.
         Scenario = parsed with
         {
-            Steps = [.. parsed.Steps.SkipLast(steps.Count)],
+            Steps = [.. parsed.Steps.SkipLast(timedStepTexts.Count)],
             Expect = parsed.Expect with { Claims = [] },
         };
     }
@@ -123,5 +124,5 @@ internal sealed class SearchSpace
     /// <summary>
     /// Returns the step with this text from one of the <see cref="Faults"/>. Each step is parsed only once.
     /// </summary>
-    public Step StepOf(string text) => _steps[text];
+    public Step StepOf(string text) => _stepsByText[text];
 }

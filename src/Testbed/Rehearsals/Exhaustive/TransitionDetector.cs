@@ -19,7 +19,7 @@ internal sealed class TransitionDetector(bool distinguishesNodes)
     /// <summary>
     /// The kinds that the world itself tracks: a node installs a view, votes, changes its cluster file, or departs.
     /// </summary>
-    private static readonly Transition[] Watched =
+    private static readonly Transition[] TrackedKinds =
         [Transition.View, Transition.Vote, Transition.Change, Transition.Detach];
 
     /// <summary>
@@ -44,51 +44,52 @@ internal sealed class TransitionDetector(bool distinguishesNodes)
     public string? Observe(World world, IFacts facts, Aspect changed)
     {
         // Every source is read, so that all simultaneous transitions are marked as seen. Only the first is described.
-        var watched = FindWatchedTransition(world, facts);
+        var tracked = FindTrackedTransition(world, facts);
         var fencing = FindFencingTransition(world);
         var agentAction = FindAgentAction(world);
         var daemonStart = (changed & Aspect.Machines) != 0 ? FindDaemonStart(world, facts) : null;
-        return watched ?? fencing ?? agentAction ?? daemonStart;
+        return tracked ?? fencing ?? agentAction ?? daemonStart;
     }
 
-    private string? FindWatchedTransition(World world, IFacts facts)
+    private string? FindTrackedTransition(World world, IFacts facts)
     {
         var cluster = world.Configuration;
-        string? found = null;
-        foreach (var transition in Watched)
+        string? firstDescription = null;
+        foreach (var transition in TrackedKinds)
             foreach (var node in world.Transitions.NodesAt(transition))
             {
                 var members = facts.ViewOf(node)?.Nodes ?? NodeSet.Empty;
                 if (TryMarkSeen(transition.Name, distinguishesNodes ? node : null, (long)members.Bits))
-                    found ??= $"{cluster.NameOf(node)} {Describe(transition, cluster.NamesOf(members))}";
+                    firstDescription ??= $"{cluster.NameOf(node)} {Describe(transition, cluster.NamesOf(members))}";
             }
 
-        return found;
+        return firstDescription;
     }
 
     private string? FindFencingTransition(World world)
     {
         var cluster = world.Configuration;
         var entries = world.Truth.Fencing.Entries;
-        string? found = null;
+        string? firstDescription = null;
         for (; _nextFencingEntry < entries.Count; _nextFencingEntry++)
         {
             var entry = entries[_nextFencingEntry];
             if (Describe(entry, cluster.NameOf(entry.Target)) is not { } text) continue;
-            if (TryMarkSeen(text, entry.By, subject: 0)) found ??= $"{cluster.NameOf(entry.By)} {text}";
+            if (TryMarkSeen(text, entry.By, subject: 0)) firstDescription ??= $"{cluster.NameOf(entry.By)} {text}";
         }
 
-        return found;
+        return firstDescription;
     }
 
     private string? FindAgentAction(World world)
     {
         var cluster = world.Configuration;
-        string? found = null;
+        string? firstDescription = null;
         foreach (var (node, resource, action, _, _) in world.Truth.NewlyBegunActions)
-            if (TryMarkSeen(Verb(action), node, resource))
-                found ??= $"{cluster.NameOf(node)} begins to {Verb(action)} {cluster.Resources[resource].Id}";
-        return found;
+            if (TryMarkSeen(GetVerb(action), node, resource))
+                firstDescription ??=
+                    $"{cluster.NameOf(node)} begins to {GetVerb(action)} {cluster.Resources[resource].Id}";
+        return firstDescription;
     }
 
     private string? FindDaemonStart(World world, IFacts facts)
@@ -96,11 +97,11 @@ internal sealed class TransitionDetector(bool distinguishesNodes)
         var cluster = world.Configuration;
         var started = cluster.AllNodes.Where(facts.IsUp) - _upNodes;
         _upNodes = cluster.AllNodes.Where(facts.IsUp);
-        string? found = null;
+        string? firstDescription = null;
         foreach (var node in started)
             if (TryMarkSeen("boot", node, subject: 0))
-                found ??= $"the cluster process of {cluster.NameOf(node)} starts";
-        return found;
+                firstDescription ??= $"the cluster process of {cluster.NameOf(node)} starts";
+        return firstDescription;
     }
 
     /// <summary>Records a transition, and returns whether it is new.</summary>
@@ -121,7 +122,7 @@ internal sealed class TransitionDetector(bool distinguishesNodes)
         _ => null,
     };
 
-    private static string Verb(AgentAction action) => action switch
+    private static string GetVerb(AgentAction action) => action switch
     {
         AgentAction.Start => "start",
         AgentAction.Promote => "promote",

@@ -24,7 +24,8 @@ internal sealed class Bans(ClusterConfiguration cluster)
             cluster.Colocations.Where(each => each is { Score: >= Score.Infinity, NodeAttribute: null });
         // The list grows during the loop, until it holds the transitive closure of the mandatory colocations.
         for (var i = 0; i < colocated.Count; i++)
-            foreach (var colocation in mandatoryColocations.Where(each => colocated[i].Has(each.Dependent)))
+            foreach (var colocation in mandatoryColocations.Where(
+                each => colocated[i].ContainsResource(each.Dependent)))
                 colocated.AddRange(
                     [.. service.Dependencies.Where(each => IsPrimaryOf(each, colocation)).Except(colocated)]);
         var allowed = cluster.AllNodes;
@@ -36,7 +37,8 @@ internal sealed class Bans(ClusterConfiguration cluster)
         // promotable service (NeedsPrimary) include those of its promoted role. So they apply to the dependent only
         // if it must run with the promoted instance.
         static bool IsPrimaryOf(RehearsedService other, ColocationConstraint colocation) =>
-            other.Has(colocation.Primary) && (!other.NeedsPrimary || colocation.PrimaryRole == Role.Promoted);
+            other.ContainsResource(colocation.Primary)
+                && (!other.NeedsPrimary || colocation.PrimaryRole == Role.Promoted);
     }
 
     /// <summary>

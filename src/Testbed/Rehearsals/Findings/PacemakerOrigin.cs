@@ -87,7 +87,7 @@ internal sealed class PacemakerOrigin
     /// </summary>
     public XElement? PrimitiveOf(string id)
     {
-        if (Files.Find(id) is { Name.LocalName: "primitive" } same) return same;
+        if (Files.Find(id) is { Name.LocalName: "primitive" } exactMatch) return exactMatch;
         return Files.Primitives.FirstOrDefault(each => NameSanitizer.Sanitize(IdOf(each)) == id)
             ?? Files.Primitives.FirstOrDefault(each => Imported.Names.GetValueOrDefault(IdOf(each)) == id);
     }
@@ -119,7 +119,7 @@ internal sealed class PacemakerOrigin
     public static bool IsLeftover(LocationConstraint ban) => ban.Id.StartsWith("cli-ban-", StringComparison.Ordinal);
 
     /// <summary>Returns the nodes on which all bans of the service are left over from manual moves.</summary>
-    public NodeSet LeftoverBans(string service)
+    public NodeSet GetNodesWithOnlyLeftoverBans(string service)
     {
         var bans = BansOf(service).ToList();
         return Cluster.AllNodes.Where(node =>

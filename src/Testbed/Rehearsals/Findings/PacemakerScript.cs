@@ -96,30 +96,34 @@ internal sealed class PacemakerScript(PacemakerOrigin origin)
     {
         var id = IdOf(primitive);
         var action = GetAttribute(operation, "name");
-        var sameAction =
+        var operationsOfAction =
             primitive.Elements("operations").Elements().Where(each => GetAttribute(each, "name") == action).ToList();
         var attributes = operation.Attributes().Select(each => (Name: each.Name.LocalName, each.Value));
-        var pairs = operation.Descendants("nvpair")
+        var nestedSettings = operation.Descendants("nvpair")
             .Select(item => (Name: GetAttribute(item, "name"), Value: GetAttribute(item, "value")));
         // pcs resets every setting that the command does not repeat, so list the new setting and all unchanged ones.
-        var unchangedSettings = attributes.Concat(pairs)
+        var unchangedSettings = attributes.Concat(nestedSettings)
             .Where(each => each.Name is not ("id" or "name") && each.Name != name)
             .Select(each => $"{each.Name}={MaskSecret(each.Name, each.Value)}");
         var settings = unchangedSettings.Prepend($"{name}={value}");
         // False if the operation is defined elsewhere, such as in a template, or does not exist yet.
-        var isOnPrimitive = sameAction.Contains(operation);
+        var isOnPrimitive = operationsOfAction.Contains(operation);
         if (origin.UsesCrm)
         {
             // 'crm configure set' addresses the operation by a path with dots, so the resource's id must have none. If
             // several operations share the action, the path finds one only by the id that crmsh would generate for it
             // (RESOURCE-ACTION-INTERVAL). In all other cases the administrator has to edit the resource.
-            var path = sameAction.Count > 1 ? $"{id}.{action}.{GetAttribute(operation, "interval")}" : $"{id}.{action}";
+            var path = operationsOfAction.Count > 1
+                ? $"{id}.{action}.{GetAttribute(operation, "interval")}"
+                : $"{id}.{action}";
             // Only XML input is certain to have the operations' ids. For other input, assume the generated id.
-            var isSelectable = sameAction.Count == 1 || !origin.IsXml || IdOf(operation) == path.Replace('.', '-');
+            var isSelectable =
+                operationsOfAction.Count == 1 || !origin.IsXml || IdOf(operation) == path.Replace('.', '-');
             if (isOnPrimitive && !id.Contains('.') && isSelectable) Add($"crm configure set {path}.{name} {value}");
             else Add($"crm configure edit {id}  # and write: op {action} {settings}");
         }
-        else if (isOnPrimitive && sameAction.Count == 1) Add($"pcs resource update {id} op {action} {settings}");
+        else if (isOnPrimitive && operationsOfAction.Count == 1)
+            Add($"pcs resource update {id} op {action} {settings}");
         else
         {
             // 'pcs resource update' changes only the first operation of an action, so it cannot address this one.
@@ -128,7 +132,7 @@ internal sealed class PacemakerScript(PacemakerOrigin origin)
                 .Select(each => $"{each.Name}={each.Value}");
             if (isOnPrimitive) Add($"pcs resource op remove {id} {action} {oldSettings}");
             // pcs accepts a second operation with the same action and role only with --force.
-            var hasOtherWithSameRole = sameAction.Exists(
+            var hasOtherWithSameRole = operationsOfAction.Exists(
                 each => each != operation && GetAttribute(each, "role") == GetAttribute(operation, "role"));
             if (hasOtherWithSameRole) Add($"pcs resource op add {id} {action} {settings} --force");
             else Add($"pcs resource op add {id} {action} {settings}");

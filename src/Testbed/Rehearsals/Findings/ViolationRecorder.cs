@@ -20,9 +20,11 @@ internal sealed class ViolationRecorder
     /// Returns whether the service is involved in a violated invariant. A lost write is blamed on every service that
     /// has local data.
     /// </summary>
-    public bool IsBlamed(RehearsedService service, Promise broken) => broken == ServicesTestbed.NoLostWrite
-        ? service.Members.Any(member => member.HasLocalData)
-        : service.Members.Concat(service.Addresses).Any(member => _violations.Contains((broken.Id, member.Index)));
+    public bool IsBlamed(RehearsedService service, Promise violatedInvariant) =>
+        violatedInvariant == ServicesTestbed.NoLostWrite
+            ? service.Members.Any(member => member.HasLocalData)
+            : service.Members.Concat(service.Addresses)
+                .Any(member => _violations.Contains((violatedInvariant.Id, member.Index)));
 
     private static (ExclusivityChecker, FenceBeforeTakeoverChecker) CreateCheckers(WorldFacts facts) =>
         (new(facts), new(facts));

@@ -24,13 +24,13 @@ internal enum TimeBasis
 internal sealed record KnownTimes(AgentModels Agents, DeviceModels Devices, IReadOnlyList<RecordedAction> History)
 {
     /// <summary>Whether the import had to estimate SBD's wait, which is stored on the SBD disk.</summary>
-    public bool IsPillEstimated { get; init; }
+    public bool IsPillWaitEstimated { get; init; }
 
     /// <summary>
     /// Whether to simulate a two-node cluster without the <see cref="PairHeadStart"/>, by which one node wins when both
     /// fence each other. Pacemaker has no head start, so the rehearsal of an imported pair must show that race.
     /// </summary>
-    public bool DisablesPairLead { get; init; }
+    public bool DisablesPairHeadStart { get; init; }
 }
 
 /// <summary>The times of one resource agent or fence agent, as the report lists them.</summary>
@@ -56,13 +56,13 @@ internal sealed class RehearsalModels
         (["drbd", "LVM", "LVM-activate", "controld", "lvmlockd"], 2, 2, 1),
     ];
 
-    private readonly KnownTimes _known;
+    private readonly KnownTimes _knownTimes;
     private readonly bool _useGuesses;
-    private readonly RuleAttributes _attributes;
+    private readonly RuleAttributes _ruleAttributes;
     private readonly AgentModels _agents = new();
     private readonly DeviceModels _devices = new();
 
-    /// <summary>The source of each model's times, by the agent name that <see cref="Text"/> uses.</summary>
+    /// <summary>The source of each model's times, by the agent name that <see cref="ScenarioText"/> uses.</summary>
     private readonly SortedDictionary<string, TimeSource> _sources = new(StringComparer.Ordinal);
 
     /// <summary>
@@ -71,9 +71,9 @@ internal sealed class RehearsalModels
     /// </summary>
     public RehearsalModels(ClusterConfiguration cluster, KnownTimes known, bool useGuesses = true)
     {
-        _known = known;
+        _knownTimes = known;
         _useGuesses = useGuesses;
-        _attributes = new RuleAttributes(cluster);
+        _ruleAttributes = new RuleAttributes(cluster);
         var modelledCluster =
             SimulatedCluster.MapGroups(
                 cluster, group => group with { Members = [.. group.Members.Select(AssignModel)] });
@@ -84,10 +84,10 @@ internal sealed class RehearsalModels
         foreach (var device in cluster.Fencing.OrderBy(each => each.Timeout).DistinctBy(each => each.Agent))
             if (device is { IsWatchdog: false, IsKdump: false })
                 AssignModel(device);
-            else if (device.IsPoisonPill && known.IsPillEstimated)
+            else if (device.IsPoisonPill && known.IsPillWaitEstimated)
                 _sources[device.Agent] =
                     new(device.Agent, TimeBasis.Guessed, $"wait {HumanFormat.ExactDuration(device.Timeout)}");
-        if (known.DisablesPairLead && PairHeadStart.GetDefaultHeadStart(cluster) > TimeSpan.Zero)
+        if (known.DisablesPairHeadStart && PairHeadStart.GetDefaultHeadStart(cluster) > TimeSpan.Zero)
         {
             // Equal, negligible delays replace the head start of one node.
             TimeSpan[] equalDelays = [.. cluster.Nodes.Select(_ => TimeSpan.FromMilliseconds(1))];
@@ -95,13 +95,15 @@ internal sealed class RehearsalModels
                 [.. modelledCluster.Fencing.Select(device => device with { Delays = equalDelays })] };
         }
 
-        Text = SimulatedCluster.Write(modelledCluster, _devices) + AgentModelsWriter.Write(_agents);
+        ScenarioText = SimulatedCluster.Write(modelledCluster, _devices) + AgentModelsWriter.Write(_agents);
     }
 
     /// <summary>The parts <c>cluster</c> and <c>agents</c> of a scenario.</summary>
-    public string Text { get; }
+    public string ScenarioText { get; }
 
-    /// <summary>Returns the sources of the times of these agents, which are named as in <see cref="Text"/>.</summary>
+    /// <summary>
+    /// Returns the sources of the times of these agents, which are named as in <see cref="ScenarioText"/>.
+    /// </summary>
     public IEnumerable<TimeSource> SourcesOf(IEnumerable<string> agents) =>
         agents.Select(agent => _sources.GetValueOrDefault(agent)).OfType<TimeSource>().Distinct();
 
@@ -114,19 +116,19 @@ internal sealed class RehearsalModels
     {
         var (model, basis) = SelectAgentModel(resource);
         // The durations that the CIB has recorded replace all but those that the administrator has measured.
-        var history = _known.History.Where(each => each.Resource == resource.Id && basis != TimeBasis.Measured)
+        var history = _knownTimes.History.Where(each => each.Resource == resource.Id && basis != TimeBasis.Measured)
             .ToLookup(each => each.Action, each => each.Took);
         model = model with
         {
-            Start = RecordedDuration("start") ?? model.Start,
-            Stop = RecordedDuration("stop") ?? model.Stop,
-            Monitor = RecordedDuration("monitor") ?? model.Monitor,
-            Promote = RecordedDuration("promote") ?? model.Promote,
-            Demote = RecordedDuration("demote") ?? model.Demote,
+            Start = GetRecordedDuration("start") ?? model.Start,
+            Stop = GetRecordedDuration("stop") ?? model.Stop,
+            Monitor = GetRecordedDuration("monitor") ?? model.Monitor,
+            Promote = GetRecordedDuration("promote") ?? model.Promote,
+            Demote = GetRecordedDuration("demote") ?? model.Demote,
         };
 
         // Let the model set the node attributes that the real agent would set and that a constraint reads.
-        if (_useGuesses && _attributes.SetBy(resource) is [_, ..] attributes)
+        if (_useGuesses && _ruleAttributes.GetAttributesSetBy(resource) is [_, ..] attributes)
             model = model with { Attributes = attributes };
 
         // Describe the times for the report. They count as measured if the CIB has recorded all the listed actions.
@@ -136,7 +138,7 @@ internal sealed class RehearsalModels
         if (actions.All(action => history.Contains(ActionName(action)))) basis = TimeBasis.Measured;
         var times = actions.Select(action =>
             $"{ActionName(action)} "
-            + $"{Describe(model.Of(action))}{(history.Contains(ActionName(action)) ? " as in the CIB" : "")}");
+            + $"{FormatDuration(model.Of(action))}{(history.Contains(ActionName(action)) ? " as in the CIB" : "")}");
         var source = new TimeSource(history.Count > 0 ? resource.Id : resource.Agent, basis, string.Join(", ", times));
 
         // Store the model under the agent's name, or under a name of its own if other resources cannot share it.
@@ -148,13 +150,13 @@ internal sealed class RehearsalModels
         _sources[name] = source;
         return resource with { Agent = name };
 
-        SpanDistribution? RecordedDuration(string action) =>
+        SpanDistribution? GetRecordedDuration(string action) =>
             history.Contains(action) ? SpanDistribution.Uniform(history[action].Min(), history[action].Max()) : null;
     }
 
     private (AgentModel Model, TimeBasis Basis) SelectAgentModel(Resource resource)
     {
-        if (FindModel(_known.Agents.All, resource.Agent) is { } measured) return (measured, TimeBasis.Measured);
+        if (FindModel(_knownTimes.Agents.All, resource.Agent) is { } measured) return (measured, TimeBasis.Measured);
         if (FindModel(AgentModels.Measured.All, resource.Agent) is { } lab) return (lab, TimeBasis.Lab);
         return (GuessAgentModel(resource), TimeBasis.Guessed);
     }
@@ -163,12 +165,12 @@ internal sealed class RehearsalModels
     {
         var (model, basis) = SelectDeviceModel(device);
         _devices.Set(device.Agent, model);
-        _sources[device.Agent] = new TimeSource(device.Agent, basis, $"off {Describe(model.OffTakes)}");
+        _sources[device.Agent] = new TimeSource(device.Agent, basis, $"off {FormatDuration(model.OffTakes)}");
     }
 
     private (DeviceModel Model, TimeBasis Basis) SelectDeviceModel(FencingDevice device)
     {
-        if (FindModel(_known.Devices.All, device.Agent) is { } measured) return (measured, TimeBasis.Measured);
+        if (FindModel(_knownTimes.Devices.All, device.Agent) is { } measured) return (measured, TimeBasis.Measured);
         if (FindModel(DeviceModels.Measured.All, device.Agent) is { } lab) return (lab, TimeBasis.Lab);
         // The guess must fit in what remains of the timeout after the agent's own delay.
         var timeAfterDelay = device.Timeout - device.AgentDelay;
@@ -221,7 +223,7 @@ internal sealed class RehearsalModels
     /// <summary>
     /// Formats a duration, or a range such as "5 to 15 s". The last two characters of the lower end, its unit, are cut.
     /// </summary>
-    private static string Describe(SpanDistribution span) =>
+    private static string FormatDuration(SpanDistribution span) =>
         span.Kind == DistributionKind.Uniform && span.First != span.Second
             ? $"{HumanFormat.ExactDuration(span.First)[..^2]} to {HumanFormat.ExactDuration(span.Second)}"
             : HumanFormat.Duration(span.First);

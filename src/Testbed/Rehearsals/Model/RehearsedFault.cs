@@ -6,8 +6,8 @@ using Ocf.Resources;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// A fault that a rehearsal injects into a service, its node or the whole cluster. <c>For</c> lists those that apply to
-/// a cluster.
+/// A fault that a rehearsal injects into a service, its node or the whole cluster. <c>ListForCluster</c> lists those
+/// that apply to a cluster.
 /// </summary>
 /// <param name="Name">The machine-readable name, which is also used in file names.</param>
 /// <param name="Title">The description in the table of the report.</param>
@@ -26,7 +26,7 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
     public const int MaxFailedDevices = 8;
 
     /// <summary>
-    /// Up to this many services, each is killed in a run of its own. With more, see <see cref="Batches"/>.
+    /// Up to this many services, each is killed in a run of its own. With more, see <see cref="GroupIntoBatches"/>.
     /// </summary>
     public const int MaxSeparateServices = 12;
 
@@ -65,11 +65,11 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
     private bool ExposesFencingGap { get; init; }
 
     /// <summary>Returns this fault for a changed cluster, or nothing if it cannot happen there.</summary>
-    public IEnumerable<RehearsedFault> EquivalentIn(ClusterConfiguration changed) =>
-        ExposesFencingGap ? [this] : For(changed).Where(each => each.Name == Name);
+    public IEnumerable<RehearsedFault> FindEquivalentIn(ClusterConfiguration changed) =>
+        ExposesFencingGap ? [this] : ListForCluster(changed).Where(each => each.Name == Name);
 
     /// <summary>Returns the faults that can happen in a cluster.</summary>
-    public static IEnumerable<RehearsedFault> For(ClusterConfiguration cluster)
+    public static IEnumerable<RehearsedFault> ListForCluster(ClusterConfiguration cluster)
     {
         var power = PowerLoss("power", "its node loses power", NodePlaceholder, cluster);
         yield return power;
@@ -91,7 +91,7 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
                 BreakDevices(cluster.Fencing.Where(DeviceKinds.NeedsNetwork), $"error, from: {NodePlaceholder}"),
         };
         // Losing the route matters only to services that depend on a resource which is placed by its connectivity.
-        var placedByConnectivity = new RuleAttributes(cluster).PlacedByConnectivity().ToList();
+        var placedByConnectivity = new RuleAttributes(cluster).FindResourcesPlacedByConnectivity().ToList();
         if (placedByConnectivity.Count > 0)
             yield return new("route", "its node loses the route to its clients", $"lose-route: {NodePlaceholder}")
             {
@@ -143,7 +143,7 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
     /// Groups the services into batches, each of which is measured in one run. Services that fail in the same run must
     /// not depend on each other.
     /// </summary>
-    public IEnumerable<RehearsedService[]> Batches(IReadOnlyList<RehearsedService> services)
+    public IEnumerable<RehearsedService[]> GroupIntoBatches(IReadOnlyList<RehearsedService> services)
     {
         return services.Where(AppliesTo).GroupBy(BatchKeyOf).Select(batch => batch.ToArray());
 
@@ -190,9 +190,9 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
             .SelectMany(levels => levels.Any(each => each.Id == level.Id)
                 ? levels.TakeWhile(each => each.Id != level.Id)
                 : [])
-            .SelectMany(each => each.Switches).DistinctBy(device => device.Id).ToList();
+            .SelectMany(each => each.FencingSwitches).DistinctBy(device => device.Id).ToList();
         if (earlierDevices.Count == 0) yield break;
-        var device = level.Switches[0];
+        var device = level.FencingSwitches[0];
         yield return new(
             $"process-with-{device.Id}", $"its cluster process dies, and only {level.Id} can fence",
             $"kill: {NodePlaceholder}")

@@ -100,20 +100,21 @@ internal sealed class RehearsedService(int index, ClientService service)
     /// is a dependency, or it contains one of this service's addresses.
     /// </summary>
     public bool DependsOn(RehearsedService other) =>
-        Dependencies.Contains(other) || Addresses.Any(address => other.Has(address.Id));
+        Dependencies.Contains(other) || Addresses.Any(address => other.ContainsResource(address.Id));
 
     /// <summary>Whether the id names this service, a resource of its groups, or one of its addresses.</summary>
-    public bool Uses(string id) => Has(id) || Addresses.Any(address => address.Id == id);
+    public bool ContainsResourceOrAddress(string id) =>
+        ContainsResource(id) || Addresses.Any(address => address.Id == id);
 
     /// <summary>Whether the id names this service or a resource of its groups.</summary>
-    public bool Has(string id) => id == Id || Groups.Any(group => group.Has(id));
+    public bool ContainsResource(string id) => id == Id || Groups.Any(group => group.Has(id));
 
     /// <summary>
     /// Returns the shortest interval of the monitors that run while the resource serves clients; zero if none does.
     /// </summary>
-    public TimeSpan MonitorIntervalOf(Resource member) => MonitorIntervalOf(member, NeedsPrimary);
+    public TimeSpan GetMonitorInterval(Resource member) => GetMonitorInterval(member, NeedsPrimary);
 
-    private static TimeSpan MonitorIntervalOf(Resource member, bool needsPrimary)
+    private static TimeSpan GetMonitorInterval(Resource member, bool needsPrimary)
     {
         var servingRole = needsPrimary ? MonitorRole.Promoted : MonitorRole.Unpromoted;
         var intervals = member.Watch.Monitors
@@ -133,7 +134,7 @@ internal sealed class RehearsedService(int index, ClientService service)
         TimeSpan TimeToNotice(Resource member)
         {
             // A death is noticed once the configured number of monitors has failed.
-            if (member.IsWatched) return MonitorIntervalOf(member, needsPrimary) * member.Watch.Failures;
+            if (member.IsWatched) return GetMonitorInterval(member, needsPrimary) * member.Watch.Failures;
 
             // The death of an unmonitored resource is never noticed. An SAP helper is unmonitored on purpose, so it
             // ranks last as a victim.

@@ -23,20 +23,20 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
     ];
 
     /// <summary>The attributes that constraints read, but that neither a node nor a known agent defines.</summary>
-    public IEnumerable<string> Unknown => _referencedNames
-        .Except(cluster.Resources.SelectMany(SetBy).Select(each => each.Name))
+    public IEnumerable<string> UndefinedAttributes => _referencedNames
+        .Except(cluster.Resources.SelectMany(GetAttributesSetBy).Select(each => each.Name))
         .Except(cluster.Resources.Where(each => each.IsPromotable).Select(PromotionScoreName))
         .Except(cluster.Nodes.SelectMany(node => node.Attributes).Select(each => each.Key));
 
     /// <summary>Whether any location rule depends on the date or time.</summary>
-    public bool ReadsDates => cluster.Locations.SelectMany(each => each.Rules).SelectMany(WithNested)
+    public bool ReadsDates => cluster.Locations.SelectMany(each => each.Rules).SelectMany(FlattenRule)
         .Any(rule => rule.Conditions.OfType<DateCondition>().Any());
 
     /// <summary>Returns the ids of the resources that a rule places by the connectivity of the nodes.</summary>
-    public IEnumerable<string> PlacedByConnectivity()
+    public IEnumerable<string> FindResourcesPlacedByConnectivity()
     {
         // An attribute measures connectivity if it has a special value for a node that has lost its route.
-        var names = cluster.Resources.SelectMany(SetBy).Where(each => each.Unreachable is not null)
+        var names = cluster.Resources.SelectMany(GetAttributesSetBy).Where(each => each.Unreachable is not null)
             .Select(each => each.Name).Append("routers").ToList();
         return cluster.Locations.Where(each => AttributeNamesIn(each).Any(names.Contains))
             .SelectMany(each => each.Resources);
@@ -46,7 +46,7 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
     /// Returns the ids of the resources whose rules read the clone's promotion score and have no negative score. Such
     /// rules attract a resource to the clone's primary, without banning other nodes.
     /// </summary>
-    public IEnumerable<string> AttractedTo(Resource clone)
+    public IEnumerable<string> FindResourcesAttractedTo(Resource clone)
     {
         var locations = cluster.Locations.Where(each => AttributeNamesIn(each).Contains(PromotionScoreName(clone)));
         var rulesByResource = locations
@@ -58,14 +58,16 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
     }
 
     /// <summary>Returns the attributes that a resource's agent sets and that a constraint reads.</summary>
-    public AgentAttribute[] SetBy(Resource resource) =>
+    public AgentAttribute[] GetAttributesSetBy(Resource resource) =>
         [.. KnownAttributesOf(resource).Concat(PromotionScoreOf(resource))
             .Where(attribute => _referencedNames.Contains(attribute.Name))];
 
-    /// <summary>Returns a value for each <see cref="Unknown"/> attribute with which its rules admit a node.</summary>
-    public KeyValuePair<string, string>[] AdmittingValues() =>
+    /// <summary>
+    /// Returns a value for each <see cref="UndefinedAttributes"/> attribute with which its rules admit a node.
+    /// </summary>
+    public KeyValuePair<string, string>[] ChooseUndefinedAttributeValues() =>
     [
-        .. from name in Unknown
+        .. from name in UndefinedAttributes
            from value in ListAcceptedValues(name).Take(1)
            select KeyValuePair.Create(name, value),
     ];
@@ -107,7 +109,7 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
     /// </summary>
     private IEnumerable<string> ListAcceptedValues(string name) => (
         from rule in cluster.Locations.SelectMany(each => each.Rules)
-        from test in TestsIn(rule)
+        from test in GetAttributeConditions(rule)
         where test.Attribute == name
         orderby test.Value is null
         select FindAcceptedValue(test, isBan: rule.Score < 0)).OfType<string>();
@@ -131,15 +133,15 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
     private static AgentAttribute[] KnownAttributesOf(Resource resource)
     {
         var multiplier = ParseNumber(Parameter("multiplier"), defaultValue: 1);
-        var hosts = (Parameter("host_list") ?? "router").Split(' ', StringSplitOptions.RemoveEmptyEntries).Length;
+        var hostCount = (Parameter("host_list") ?? "router").Split(' ', StringSplitOptions.RemoveEmptyEntries).Length;
         // How long a changed value is held back before it takes effect: 5 s by default, and at most an hour.
         var dampen = TimeSpan.FromSeconds(
             Math.Clamp(ParseNumber(Parameter("dampen")?.TrimEnd('s'), defaultValue: 5), 0, 3600));
-        var hana = $"hana_{Parameter("SID")?.ToLowerInvariant()}";
+        var hanaPrefix = $"hana_{Parameter("SID")?.ToLowerInvariant()}";
         return resource.AgentType switch
         {
             "ping" or "pingd" or "healthLNET" =>
-                [new(Parameter("name") ?? "pingd", $"{hosts * multiplier}") { Unreachable = "0", Dampen = dampen }],
+                [new(Parameter("name") ?? "pingd", $"{hostCount * multiplier}") { Unreachable = "0", Dampen = dampen }],
             "healthLUSTRE" => [new(Parameter("name") ?? "lustred", "1") { Dampen = dampen }],
             "ethmonitor" =>
             [
@@ -156,9 +158,9 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
                 [new($"runs_ers_{Parameter("InstanceName")?.Split('_')[0]}", "1") { Stopped = "0" }],
             "SAPHana" or "SAPHanaController" =>
             [
-                new($"{hana}_clone_state", "DEMOTED") { Promoted = "PROMOTED", Stopped = "UNDEFINED" },
-                new($"{hana}_sync_state", "SOK") { Promoted = "PRIM", Stopped = "SFAIL" },
-                new($"{hana}_roles", "4:S:master1:master:worker:master")
+                new($"{hanaPrefix}_clone_state", "DEMOTED") { Promoted = "PROMOTED", Stopped = "UNDEFINED" },
+                new($"{hanaPrefix}_sync_state", "SOK") { Promoted = "PRIM", Stopped = "SFAIL" },
+                new($"{hanaPrefix}_roles", "4:S:master1:master:worker:master")
                 {
                     Promoted = "4:P:master1:master:worker:master",
                 },
@@ -176,11 +178,12 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
         int.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : defaultValue;
 
     private static IEnumerable<string> AttributeNamesIn(LocationConstraint location) => location.Rules
-        .SelectMany(rule => TestsIn(rule).Select(test => test.Attribute).Append(rule.ScoreAttribute)).OfType<string>();
+        .SelectMany(rule => GetAttributeConditions(rule).Select(test => test.Attribute).Append(rule.ScoreAttribute))
+        .OfType<string>();
 
-    private static IEnumerable<AttributeCondition> TestsIn(Rule rule) =>
-        WithNested(rule).SelectMany(each => each.Conditions.OfType<AttributeCondition>());
+    private static IEnumerable<AttributeCondition> GetAttributeConditions(Rule rule) =>
+        FlattenRule(rule).SelectMany(each => each.Conditions.OfType<AttributeCondition>());
 
-    private static IEnumerable<Rule> WithNested(Rule rule) =>
-        rule.Conditions.OfType<NestedCondition>().SelectMany(each => WithNested(each.Rule)).Prepend(rule);
+    private static IEnumerable<Rule> FlattenRule(Rule rule) =>
+        rule.Conditions.OfType<NestedCondition>().SelectMany(each => FlattenRule(each.Rule)).Prepend(rule);
 }

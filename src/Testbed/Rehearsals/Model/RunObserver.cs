@@ -17,10 +17,11 @@ internal sealed class RunObserver(IReadOnlyList<RehearsedService> services)
     public NodeSet Quorate => Reachable.Where(World.Truth.Beliefs.IsQuorate);
 
     /// <summary>The nodes that a reachable, quorate node has lost and does not know to be fenced.</summary>
-    public NodeSet UncleanNodes => Quorate.Select(UnconfirmedOn).Aggregate(NodeSet.Empty, (all, each) => all | each);
+    public NodeSet UncleanNodes =>
+        Quorate.Select(GetUncleanNodesSeenBy).Aggregate(NodeSet.Empty, (all, each) => all | each);
 
     /// <summary>Whether a node whose network cable is unplugged has quorum.</summary>
-    public bool IsUnpluggedQuorate => !World.Network.Cables.Unplugged.Where(World.Truth.Beliefs.IsQuorate).IsEmpty;
+    public bool HasUnpluggedNodeQuorum => !World.Network.Cables.Unplugged.Where(World.Truth.Beliefs.IsQuorate).IsEmpty;
 
     public NodeSet Reachable => World.Availability.Responsive;
 
@@ -42,22 +43,24 @@ internal sealed class RunObserver(IReadOnlyList<RehearsedService> services)
     private World World => _world ?? throw new InvariantViolation("the run has not begun");
 
     /// <summary>Returns options that attach this observer to a run, and end the run once it has settled.</summary>
-    /// <param name="earliest">A time by which the fault has happened.</param>
-    /// <param name="hold">How long nothing must change for the run to end, while all services are up.</param>
-    /// <param name="timeout">
+    /// <param name="faultTime">A time by which the fault has happened.</param>
+    /// <param name="quietTimeWhenUp">
+    /// How long nothing must change for the run to end, while all services are up.
+    /// </param>
+    /// <param name="maxQuietTime">
     /// How long nothing must change while a service is down, or a fencing may still happen.
     /// </param>
-    public RunOptions CreateRunOptions(TimeSpan earliest, TimeSpan hold, TimeSpan timeout) => new()
+    public RunOptions CreateRunOptions(TimeSpan faultTime, TimeSpan quietTimeWhenUp, TimeSpan maxQuietTime) => new()
     {
         StopAtFailure = false,
         Observer = Observe,
         // The simulator ends the run early as soon as this function returns true.
-        IsGivenUp = () => HasSettled(earliest, hold, timeout),
+        IsGivenUp = () => HasSettled(faultTime, quietTimeWhenUp, maxQuietTime),
     };
 
     public bool IsUp(RehearsedService service) => World.Availability.IsServed(service.Id);
 
-    public NodeSet NodesBefore(RehearsedService service, TimeSpan time) =>
+    public NodeSet GetServingNodesBefore(RehearsedService service, TimeSpan time) =>
         World.Availability.GetHistory(service.Id).GetNodesBefore(time.Ticks);
 
     /// <summary>Returns the intervals since the given time in which no node served the service, in ticks.</summary>
@@ -70,20 +73,20 @@ internal sealed class RunObserver(IReadOnlyList<RehearsedService> services)
         if ((changed & (Aspect.Resources | Aspect.Machines)) != 0) _lastActivity = world.Simulation.Now;
     }
 
-    private NodeSet UnconfirmedOn(NodeId node)
+    private NodeSet GetUncleanNodesSeenBy(NodeId node)
     {
         var beliefs = World.Truth.Beliefs;
         if (beliefs.ViewOf(node) is not { } view) return NodeSet.Empty;
         return World.Configuration.AllNodes - view.Nodes - view.Remotes - beliefs.KnownOffOn(node);
     }
 
-    private bool HasSettled(TimeSpan earliest, TimeSpan hold, TimeSpan timeout)
+    private bool HasSettled(TimeSpan faultTime, TimeSpan quietTimeWhenUp, TimeSpan maxQuietTime)
     {
-        var quietTicks = World.Simulation.Now - Math.Max(earliest.Ticks, _lastActivity);
-        if (quietTicks < hold.Ticks) return false;
+        var quietTicks = World.Simulation.Now - Math.Max(faultTime.Ticks, _lastActivity);
+        if (quietTicks < quietTimeWhenUp.Ticks) return false;
         var isBusy =
             World.Nodes.Any(node => node.IsBooting || (node.IsHealthy && node.Agents.IsRunningNonMonitorAction));
         if (isBusy) return false;
-        return quietTicks >= timeout.Ticks || (services.All(IsUp) && !MayFenceLater);
+        return quietTicks >= maxQuietTime.Ticks || (services.All(IsUp) && !MayFenceLater);
     }
 }

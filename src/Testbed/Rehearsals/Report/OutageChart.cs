@@ -26,8 +26,8 @@ internal sealed class OutageChart
 
     private readonly TimelineRun _run;
     private readonly Outage _outage;
-    private readonly long _from;
-    private readonly long _until;
+    private readonly long _startTicks;
+    private readonly long _endTicks;
 
     private OutageChart(TimelineRun run, Outage outage)
     {
@@ -36,10 +36,11 @@ internal sealed class OutageChart
         var faultTicks = outage.FaultAt.Ticks;
         var end = faultTicks;
         // Spans are the periods in which the service was down. IsLost means that it never came back.
-        if (outage.Spans is [.., var last]) end = outage.IsLost ? last.From + EndlessOutageLength.Ticks : last.Until;
-        var margin = BandChart.MarginOf(end - faultTicks);
-        _from = Math.Max(0, faultTicks - margin);
-        _until = Math.Min(run.End, end + margin);
+        if (outage.DownSpans is [.., var last])
+            end = outage.IsLost ? last.From + EndlessOutageLength.Ticks : last.Until;
+        var margin = BandChart.GetMargin(end - faultTicks);
+        _startTicks = Math.Max(0, faultTicks - margin);
+        _endTicks = Math.Min(run.End, end + margin);
     }
 
     /// <summary>Returns the charts of the worst rows. Rows with the same worst run share one recording.</summary>
@@ -47,12 +48,13 @@ internal sealed class OutageChart
     {
         var maxRuns = Math.Clamp(RecordingBudget / report.Rehearsal.Source.Cluster.Resources.Count, 1, MaxRuns);
         // A run is identified by its cell, which is the scenario for one fault, and its seed.
-        var runs = report.Ranked.Take(MaxCharts).GroupBy(each => (each.Worst.Cell, each.Worst.Seed)).Take(maxRuns);
+        var runs =
+            report.RankedOutages.Take(MaxCharts).GroupBy(each => (each.Worst.Cell, each.Worst.Seed)).Take(maxRuns);
         var chartsByRun = runner.Map("drawing the worst runs", runs.ToArray(), rowsOfRun =>
         {
             var run = rowsOfRun.Key.Cell.RecordTimeline(rowsOfRun.Key.Seed);
-            var nodes = NodeBands.Build(run);
-            return rowsOfRun.Select(each => (each.Row, new OutageChart(run, each.Worst).ToHtml(nodes))).ToList();
+            var bandsByNode = NodeBands.Build(run);
+            return rowsOfRun.Select(each => (each.Row, new OutageChart(run, each.Worst).ToHtml(bandsByNode))).ToList();
         });
         return chartsByRun.SelectMany(charts => charts).ToDictionary();
     }
@@ -61,28 +63,29 @@ internal sealed class OutageChart
     /// Renders the chart with a legend for its colours, because the style sheet hides a label that does not fit its
     /// band.
     /// </summary>
-    private string ToHtml(IReadOnlyList<IReadOnlyList<Band>> nodes)
+    private string ToHtml(IReadOnlyList<IReadOnlyList<Band>> bandsByNode)
     {
-        var chart = new BandChart(_from, _until);
-        var shown = new List<Band>();
-        Add("service", ServiceBands());
+        var chart = new BandChart(_startTicks, _endTicks);
+        var shownBands = new List<Band>();
+        AddChartRow("service", BuildServiceBands());
         foreach (var node in _run.Scenario.Cluster.AllNodes)
         {
-            Add(_run.Scenario.Cluster.NameOf(node), Simplify(nodes[node.Index]), isHeading: true);
+            AddChartRow(_run.Scenario.Cluster.NameOf(node), Simplify(bandsByNode[node.Index]), isHeading: true);
             foreach (var member in _outage.Service.Members)
-                Add(member.Id, Simplify(ResourceBands.Build(_run, member.Index, node)));
+                AddChartRow(member.Id, Simplify(ResourceBands.Build(_run, member.Index, node)));
         }
 
         chart.AddAxis("since the fault", _outage.FaultAt.Ticks);
-        var styles = shown.Select(band => band.Style).Distinct();
-        var legend = styles.Select(style => $"<i class=\"{style}\">{LabelOf(style)}</i>");
+        var styles = shownBands.Select(band => band.Style).Distinct();
+        var legend = styles.Select(style => $"<i class=\"{style}\">{GetLegendLabel(style)}</i>");
         return $"{chart.ToHtml()}<div class=\"chart legend\">{string.Concat(legend)}</div>";
 
-        void Add(string label, IEnumerable<Band> bands, bool isHeading = false)
+        void AddChartRow(string label, IEnumerable<Band> bands, bool isHeading = false)
         {
-            var visible = bands.Where(band => Math.Max(band.From, _from) < Math.Min(band.Until, _until)).ToList();
+            var visible =
+                bands.Where(band => Math.Max(band.From, _startTicks) < Math.Min(band.Until, _endTicks)).ToList();
             chart.AddRow(label, visible, isHeading);
-            shown.AddRange(visible);
+            shownBands.AddRange(visible);
         }
     }
 
@@ -99,13 +102,13 @@ internal sealed class OutageChart
             if (joined is [.., var last] && (last.Style, last.Until) == (style, band.From))
                 joined[^1] = last with { Until = band.Until };
             else
-                joined.Add(band with { Style = style, Text = LabelOf(style) });
+                joined.Add(band with { Style = style, Text = GetLegendLabel(style) });
         }
 
         return joined;
     }
 
-    private static string LabelOf(string style) => style switch
+    private static string GetLegendLabel(string style) => style switch
     {
         "active" => "up",
         "outage" => "down",
@@ -119,10 +122,10 @@ internal sealed class OutageChart
         _ => throw new InvariantViolation($"no words for the band '{style}'"),
     };
 
-    private IEnumerable<Band> ServiceBands()
+    private IEnumerable<Band> BuildServiceBands()
     {
-        var upSince = _from;
-        foreach (var (from, until) in _outage.Spans)
+        var upSince = _startTicks;
+        foreach (var (from, until) in _outage.DownSpans)
         {
             yield return new Band(upSince, from, "active", "up");
             yield return new Band(from, until, "outage", _outage.IsLost && until == _run.End
@@ -131,6 +134,6 @@ internal sealed class OutageChart
             upSince = until;
         }
 
-        yield return new Band(upSince, _until, "active", "up");
+        yield return new Band(upSince, _endTicks, "active", "up");
     }
 }

@@ -30,20 +30,20 @@ internal sealed class RehearsalFolder(string folder, RehearsalReport report, Reh
     private readonly HashSet<string> _files = [];
 
     /// <summary>Writes all files of the folder.</summary>
-    /// <param name="timelines">
+    /// <param name="maxTimelines">
     /// The number of rows that get a page with every event. The same number of swarm failures get one.
     /// </param>
-    public void Save(IReadOnlyDictionary<RehearsalRow, string> charts, int timelines, CancellationToken stop)
+    public void Save(IReadOnlyDictionary<RehearsalRow, string> charts, int maxTimelines, CancellationToken stop)
     {
         var swarm = _rehearsal.Swarm;
-        var ranked = report.Ranked.ToList();
+        var ranked = report.RankedOutages.ToList();
         // Several rows may have the same worst run, and their timelines would be identical. So move one row of each
         // distinct run to the front, where it gets a timeline.
-        var firstOfEachRun = ranked.DistinctBy(each => (each.Worst.Cell, each.Worst.Seed)).Take(timelines);
+        var firstOfEachRun = ranked.DistinctBy(each => (each.Worst.Cell, each.Worst.Seed)).Take(maxTimelines);
         ranked = [.. firstOfEachRun.Union(ranked)];
 
         // Write the scenarios of the highest-ranked rows, and that of the swarm.
-        var maxScenarios = Math.Max(timelines, ScenarioFileBudget / _rehearsal.Source.Cluster.Resources.Count);
+        var maxScenarios = Math.Max(maxTimelines, ScenarioFileBudget / _rehearsal.Source.Cluster.Resources.Count);
         foreach (var (row, worst) in ranked.Take(maxScenarios))
             SaveScenario(row.Name, worst.Cell.WriteScenario(row.Service, _rehearsal.Seeds, row.ExceededLimit));
         SaveScenario(RehearsalSwarm.Name, swarm.Text);
@@ -53,19 +53,19 @@ internal sealed class RehearsalFolder(string folder, RehearsalReport report, Reh
         // rehearsal's number of runs. runner.Map runs jobs in parallel, and its first argument names the phase.
         const int rehearsalRunsPerShrinkRun = 8;
         var totalShrinkRuns = _rehearsal.Runs / rehearsalRunsPerShrinkRun;
-        var shrinkRuns = Math.Max(MinShrinkRuns, totalShrinkRuns / Math.Max(1, swarm.Failures.Count));
-        var shrunk = runner.Map(
+        var shrinkRunsPerFailure = Math.Max(MinShrinkRuns, totalShrinkRuns / Math.Max(1, swarm.Failures.Count));
+        var shrunkScenarios = runner.Map(
             "shrinking the random faults", [.. swarm.Failures.OrderBy(report.IsAccepted).DistinctBy(each => each.Name)],
-            failure => (failure.Name, Text: swarm.Shrink(failure, shrinkRuns, stop)));
-        foreach (var (name, text) in shrunk) SaveScenario(name, text);
+            failure => (failure.Name, Text: swarm.Shrink(failure, shrinkRunsPerFailure, stop)));
+        foreach (var (name, text) in shrunkScenarios) SaveScenario(name, text);
 
         // Write the timelines of the shrunk failures and of the worst rows.
         var swarmTimelines = runner.Map(
-            "writing their timelines", [.. shrunk.Take(timelines)],
+            "writing their timelines", [.. shrunkScenarios.Take(maxTimelines)],
             each => SaveTimeline(each.Name, RecordTimeline(each)));
         _files.UnionWith(swarmTimelines);
         var rowTimelines = runner.Map(
-            "writing the timelines of the worst rows", [.. ranked.Take(timelines)],
+            "writing the timelines of the worst rows", [.. ranked.Take(maxTimelines)],
             each => SaveTimeline(each.Row.Name, each.Worst.Cell.RecordTimeline(each.Worst.Seed)));
         _files.UnionWith(rowTimelines);
 
@@ -92,8 +92,9 @@ internal sealed class RehearsalFolder(string folder, RehearsalReport report, Reh
     /// <returns>The name of the file that was written.</returns>
     private string SaveTimeline(string name, TimelineRun run)
     {
-        var repeat = new CommandText("sim run", Path.Combine(folder, $"{name}.yaml")).RepeatSeed(run.Result.Seed);
-        TimelineFile.WriteTo(Path.Combine(folder, $"{name}.html"), run with { Repeat = repeat });
+        var repeatCommand =
+            new CommandText("sim run", Path.Combine(folder, $"{name}.yaml")).FormatForSeed(run.Result.Seed);
+        TimelineFile.WriteTo(Path.Combine(folder, $"{name}.html"), run with { Repeat = repeatCommand });
         return $"{name}.html";
     }
 }

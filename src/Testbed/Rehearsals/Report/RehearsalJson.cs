@@ -40,7 +40,7 @@ internal static class RehearsalJson
             json.WriteString("fault", row.Fault.Name);
             WriteFigures(json, row);
             if (row.HasFailed) json.WriteBoolean("accepted", report.IsAccepted(row));
-            if (row.WorstOutage?.Broken is { } broken) json.WriteString("broken", broken.Promise.Id);
+            if (row.WorstOutage?.BlamedViolation is { } broken) json.WriteString("broken", broken.Promise.Id);
             if (row.NeverRanSeeds is not []) json.WriteString("neverRanSeeds", string.Join(',', row.NeverRanSeeds));
             json.WriteNumber("worstSeed", row.WorstOutage?.Seed ?? rehearsal.Seeds.All().First());
             if (advice.TryGetValue(row, out var rowAdvice)) Write(json, rowAdvice);
@@ -58,7 +58,7 @@ internal static class RehearsalJson
             Write(json, failure.Attribution, failure.Commands);
         });
 
-        WriteObjects(json, "doctor", rehearsal.DoctorFindings, found => Write(json, found));
+        WriteObjects(json, "doctor", rehearsal.DoctorFindings, doctorFinding => Write(json, doctorFinding));
         // The durations that the simulation used, each with its basis: measured by the user, in the lab, or guessed.
         WriteObjects(json, "times", rehearsal.Times, source =>
         {
@@ -66,7 +66,7 @@ internal static class RehearsalJson
             json.WriteString("basis", Rehearsal.NameOf(source.Basis));
             json.WriteString("takes", source.Times);
         });
-        WriteStrings(json, "assumptions", rehearsal.Assumed);
+        WriteStrings(json, "assumptions", rehearsal.AssumptionTexts);
         json.WriteEndObject();
     }
 
@@ -77,9 +77,9 @@ internal static class RehearsalJson
     private static void Write(Utf8JsonWriter json, Advice advice)
     {
         json.WriteString(advice.Before.RecoversSafely ? "faster" : "cure", advice.Remedy);
-        json.WriteString("why", advice.Before.Why);
+        json.WriteString("why", advice.Before.Explanation);
         WriteStrings(json, "rejected", advice.Rejected);
-        Write(json, advice.Whose, advice.Commands);
+        Write(json, advice.Attribution, advice.Commands);
         if (advice.After is not { } after) return;
         json.WriteStartObject("after");
         WriteFigures(json, after);
@@ -87,15 +87,15 @@ internal static class RehearsalJson
     }
 
     /// <summary>Writes a problem that <c>ocf doctor</c> found in the configuration.</summary>
-    private static void Write(Utf8JsonWriter json, DoctorFinding found)
+    private static void Write(Utf8JsonWriter json, DoctorFinding doctorFinding)
     {
-        json.WriteString("kind", found.Finding.Kind);
-        json.WriteString("severity", found.Finding.IsError ? "error" : "warning");
-        json.WriteString("file", found.Finding.File);
-        json.WriteNumber("line", found.Finding.Line);
-        json.WriteString("problem", found.Finding.Problem);
-        json.WriteString("cure", found.Finding.Cure);
-        Write(json, found.Whose, found.Commands);
+        json.WriteString("kind", doctorFinding.Finding.Kind);
+        json.WriteString("severity", doctorFinding.Finding.IsError ? "error" : "warning");
+        json.WriteString("file", doctorFinding.Finding.File);
+        json.WriteNumber("line", doctorFinding.Finding.Line);
+        json.WriteString("problem", doctorFinding.Finding.Problem);
+        json.WriteString("cure", doctorFinding.Finding.Cure);
+        Write(json, doctorFinding.Attribution, doctorFinding.Commands);
     }
 
     /// <summary>Writes a remedy's commands, and whether the problem affects Pacemaker, Ocf or both ("whose").</summary>

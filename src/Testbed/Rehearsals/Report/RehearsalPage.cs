@@ -63,11 +63,12 @@ internal sealed class RehearsalPage(
     /// </summary>
     private void WriteCollapsed(Action<IReadOnlyList<RehearsedService>> write)
     {
-        var folds = new[] { (report.FurtherServices, "more service"), (report.Auxiliary, "auxiliary resource") };
-        foreach (var (services, kind) in folds)
+        var collapsedSections =
+            new[] { (report.FurtherServices, "more service"), (report.Auxiliary, "auxiliary resource") };
+        foreach (var (services, kind) in collapsedSections)
         {
             if (services.Count == 0) continue;
-            var failingCount = services.Count(each => report.Rows[each].Any(report.Fails));
+            var failingCount = services.Count(each => report.Rows[each].Any(report.HasUnacceptedFailure));
             page.WriteLine($"""
                 <details class="fold"><summary>{HumanFormat.Count(services.Count, kind)}:
                 {HtmlEncode(Rehearsal.FormatList(services.Select(each => each.Id)))}
@@ -83,7 +84,8 @@ internal sealed class RehearsalPage(
         page.WriteLine($"<h2>{RehearsalSwarm.Title}</h2><p>After their repair, {_rehearsal.Swarm.Summary}.</p>");
         var items = _rehearsal.Swarm.Failures.Select(failure =>
             RenderItem(
-                _sections.ItemOf(failure), $"<p class=\"note\">{Links(failure.Name)} {AcceptHint(failure.Lines)}</p>"));
+                _sections.CreateItem(failure),
+                $"<p class=\"note\">{RenderRunLinks(failure.Name)} {RenderAcceptHint(failure.FailureLines)}</p>"));
         page.WriteLine($"<ul class=\"findings\">{string.Concat(items)}</ul>");
     }
 
@@ -124,22 +126,22 @@ internal sealed class RehearsalPage(
     private void Write(RehearsalRow row)
     {
         // A row that has failed shows its result instead of times. It is marked bad unless the user has accepted that.
-        var style = report.Fails(row) ? "bad" : "quiet";
+        var style = report.HasUnacceptedFailure(row) ? "bad" : "quiet";
         var figures = row.HasFailed ? $"<strong class=\"{style}\">{report.ResultOf(row)}</strong>" : $"""
             {RenderDowntimes(row)}
-            <span class="bar"><i style="width:{BandChart.Percent(row.WorstDowntime / _longestDowntime)}"></i>
-            <i style="width:{BandChart.Percent(row.MedianDowntime / _longestDowntime)}"></i></span>
+            <span class="bar"><i style="width:{BandChart.FormatPercent(row.WorstDowntime / _longestDowntime)}"></i>
+            <i style="width:{BandChart.FormatPercent(row.MedianDowntime / _longestDowntime)}"></i></span>
             <span class="quiet">{Rehearsal.NameOf(row.Basis)}</span>
             """;
         var noChartNote = charts.ContainsKey(row) ? "" : " Only the worst rows have a chart.";
-        var worstRunNote = row.WorstOutage is { } worst ? $"The worst run has seed {worst.Seed}.{noChartNote}" : "";
+        var note = row.WorstOutage is { } worst ? $"The worst run has seed {worst.Seed}.{noChartNote}" : "";
         var title = HtmlEncode(row.Title);
         // Put the id inside the details element: a browser opens the details around a link's target, but not the target
         // itself.
         page.WriteLine($"""
             <details class="row"><summary><span>{title}</span>{figures}</summary><div id="{HtmlEncode(row.Name)}">
-            {charts.GetValueOrDefault(row)}<p class="note">{(!row.HasFailed ? "" : HtmlEncode(row.Why))} {worstRunNote}
-            {Links(row.Name)} {AcceptHint(FailureLine.FromRow(row))}</p></div></details>
+            {charts.GetValueOrDefault(row)}<p class="note">{(!row.HasFailed ? "" : HtmlEncode(row.Explanation))} {note}
+            {RenderRunLinks(row.Name)} {RenderAcceptHint(FailureLine.FromRow(row))}</p></div></details>
             """);
     }
 
@@ -148,7 +150,7 @@ internal sealed class RehearsalPage(
         + $"<span>{Rehearsal.FormatTime(row.WorstDowntime)}</span>";
 
     /// <summary>Returns the hint on how to accept the failures; empty if all are accepted already.</summary>
-    private string AcceptHint(IEnumerable<FailureLine> lines)
+    private string RenderAcceptHint(IEnumerable<FailureLine> lines)
     {
         var unaccepted = lines.Where(each => !report.Accepted.Covers(each))
             .Select(each => $"<code>{HtmlEncode($"{each}")}</code>").ToList();
@@ -157,8 +159,9 @@ internal sealed class RehearsalPage(
     }
 
     /// <summary>Returns the links to the timeline and the scenario file of the named run, where these exist.</summary>
-    private string Links(string name) => Link($"{name}.html", "Every event") + Link($"{name}.yaml", "Scenario");
+    private string RenderRunLinks(string name) =>
+        RenderLinkIfFileExists($"{name}.html", "Every event") + RenderLinkIfFileExists($"{name}.yaml", "Scenario");
 
-    private string Link(string file, string text) =>
+    private string RenderLinkIfFileExists(string file, string text) =>
         files.Contains(file) ? $"<a href=\"{Uri.EscapeDataString(file)}\">{text}</a>. " : "";
 }

@@ -23,19 +23,20 @@ internal sealed class RehearsalReport
         Failures =
         [
             .. rehearsal.Rows.SelectMany(FailureLine.FromRow)
-                .Union(rehearsal.Swarm.Failures.SelectMany(each => each.Lines)),
+                .Union(rehearsal.Swarm.Failures.SelectMany(each => each.FailureLines)),
         ];
         UnusedAcceptances = [.. accepted.All.Except(Failures.SelectMany(accepted.FindAcceptances))];
-        var all = rehearsal.Cluster.Services;
-        var auxiliary = AuxiliaryServices.Find(all);
+        var allServices = rehearsal.Cluster.Services;
+        var auxiliary = AuxiliaryServices.Find(allServices);
         // An auxiliary service is one that no client uses. Fold it away only if the other services show all its
         // failures too.
-        var shownFailures = all.Except(auxiliary).SelectMany(FailurePatternOf).ToHashSet();
+        var shownFailures = allServices.Except(auxiliary).SelectMany(FailurePatternOf).ToHashSet();
         Auxiliary =
-            [.. all.Where(each => auxiliary.Contains(each) && FailurePatternOf(each).All(shownFailures.Contains))];
-        var ranked = RankServices(all.Except(Auxiliary));
+            [.. allServices.Where(
+                each => auxiliary.Contains(each) && FailurePatternOf(each).All(shownFailures.Contains))];
+        var ranked = RankServices(allServices.Except(Auxiliary));
         MainServices = [.. ranked.Take(MaxMainServices).OrderBy(each => each.Index)];
-        FurtherServices = [.. all.Except(Auxiliary).Except(MainServices)];
+        FurtherServices = [.. allServices.Except(Auxiliary).Except(MainServices)];
     }
 
     public Rehearsal Rehearsal { get; }
@@ -101,20 +102,21 @@ internal sealed class RehearsalReport
     /// The rows that have an outage, each with its worst one. Those that most deserve a timeline come first: rows of
     /// main services, then rows that fail, and then the more severe.
     /// </summary>
-    public IEnumerable<(RehearsalRow Row, Outage Worst)> Ranked =>
+    public IEnumerable<(RehearsalRow Row, Outage Worst)> RankedOutages =>
         from row in Rehearsal.Rows
         from worst in new[] { row.WorstOutage }.OfType<Outage>()
-        orderby MainServices.Contains(row.Service) descending, Fails(row) descending, worst.Severity descending
+        orderby MainServices.Contains(row.Service) descending, HasUnacceptedFailure(row) descending,
+            worst.Severity descending
         select (row, worst);
 
     /// <summary>Returns whether the row has a failure that the user has not accepted.</summary>
-    public bool Fails(RehearsalRow row) => !FailureLine.FromRow(row).All(Accepted.Covers);
+    public bool HasUnacceptedFailure(RehearsalRow row) => !FailureLine.FromRow(row).All(Accepted.Covers);
 
-    public bool IsAccepted(RehearsalRow row) => row.HasFailed && !Fails(row);
+    public bool IsAccepted(RehearsalRow row) => row.HasFailed && !HasUnacceptedFailure(row);
 
-    public bool IsAccepted(SwarmFailure failure) => failure.Lines.All(Accepted.Covers);
+    public bool IsAccepted(SwarmFailure failure) => failure.FailureLines.All(Accepted.Covers);
 
-    public string ResultOf(RehearsalRow row) => row.Result + (IsAccepted(row) ? " (accepted)" : "");
+    public string ResultOf(RehearsalRow row) => row.ResultText + (IsAccepted(row) ? " (accepted)" : "");
 
     /// <summary>
     /// Orders services by how much they deserve to be shown: the worst service of each failure pattern, then the second
@@ -132,6 +134,6 @@ internal sealed class RehearsalReport
 
     /// <summary>Returns the faults under which a service fails. Services with equal patterns fail alike.</summary>
     private IEnumerable<(string Fault, bool IsUnsafe)> FailurePatternOf(RehearsedService service) =>
-        from line in Rows[service].Where(Fails).SelectMany(FailureLine.FromRow)
+        from line in Rows[service].Where(HasUnacceptedFailure).SelectMany(FailureLine.FromRow)
         select (line.Fault, line.Outcome == FailureLine.Unsafe);
 }

@@ -31,25 +31,26 @@ internal sealed class RehearsalSummary(RehearsalReport report, Terminal terminal
 
     public void Write()
     {
-        var verdict = Truncate($"{report.Verdict} {report.AssumptionCaveat}".TrimEnd(), rows: 2);
+        var verdict = Truncate($"{report.Verdict} {report.AssumptionCaveat}".TrimEnd(), maxScreenRows: 2);
         string[] head =
         [
             report.Passes ? terminal.ColorSuccess(verdict) : terminal.ColorFailure(verdict),
-            Truncate($"{_rehearsal.Name}: {_rehearsal.SizeText}", rows: 2),
+            Truncate($"{_rehearsal.Name}: {_rehearsal.SizeText}", maxScreenRows: 2),
             Rehearsal.Caveat,
             "",
             "Worst downtime of each service",
         ];
-        string[] tail = [Truncate($"Random faults: {_rehearsal.Swarm.Summary}", rows: 1), .. FixLines()];
+        string[] tail = [Truncate($"Random faults: {_rehearsal.Swarm.Summary}", maxScreenRows: 1), .. FormatFixLines()];
         var availableRows = ScreenRows - head.Concat(tail).Sum(line => LineWrapping.CountRows(line, Columns));
-        foreach (var line in head.Concat(ServiceLines(availableRows)).Concat(tail)) terminal.Output.WriteLine(line);
+        foreach (var line in head.Concat(FormatServiceLines(availableRows)).Concat(tail))
+            terminal.Output.WriteLine(line);
     }
 
     /// <summary>Drops words from the end of a line until it wraps to at most the given number of rows.</summary>
-    private static string Truncate(string line, int rows)
+    private static string Truncate(string line, int maxScreenRows)
     {
         var fitted = line;
-        while (LineWrapping.CountRows(fitted, Columns) > rows)
+        while (LineWrapping.CountRows(fitted, Columns) > maxScreenRows)
         {
             // If no space follows the line's indentation or number, drop a single character instead of a word.
             const int PrefixLength = 8;
@@ -62,34 +63,35 @@ internal sealed class RehearsalSummary(RehearsalReport report, Terminal terminal
     }
 
     /// <summary>One line for each service, worst first. A last line counts those for which there is no room.</summary>
-    private IEnumerable<string> ServiceLines(int availableRows)
+    private IEnumerable<string> FormatServiceLines(int availableRows)
     {
         var worst = _rehearsal.Cluster.Services.Except(report.Auxiliary)
-            .SelectMany(service => WorstFirst(report.Rows[service]).Take(1));
-        var rows = WorstFirst(worst).ToList();
-        var shown = rows.Count <= availableRows ? rows : rows[..(availableRows - 1)];
+            .SelectMany(service => SortWorstFirst(report.Rows[service]).Take(1));
+        var serviceResults = SortWorstFirst(worst).ToList();
+        var shown = serviceResults.Count <= availableRows ? serviceResults : serviceResults[..(availableRows - 1)];
         var width = Math.Min(MaxNameColumns, shown.Select(row => row.Service.Id.Length).DefaultIfEmpty().Max());
         foreach (var row in shown)
         {
             var line =
-                Truncate($"  {row.Service.Id.PadRight(width)}  {report.ResultOf(row)}{FaultSuffix(row)}", rows: 1);
-            yield return report.Fails(row) ? terminal.ColorFailure(line) : line;
+                Truncate(
+                    $"  {row.Service.Id.PadRight(width)}  {report.ResultOf(row)}{FaultSuffix(row)}", maxScreenRows: 1);
+            yield return report.HasUnacceptedFailure(row) ? terminal.ColorFailure(line) : line;
         }
 
-        var hidden = rows[shown.Count..];
+        var hidden = serviceResults[shown.Count..];
         if (hidden.Count > 0)
             yield return $"  and {HumanFormat.Count(hidden.Count, "more service")}, "
-                + $"{hidden.Count(report.Fails)} failing";
+                + $"{hidden.Count(report.HasUnacceptedFailure)} failing";
     }
 
     /// <summary>
     /// Sorts rows by these criteria in turn: a failure that the user has not accepted, any failure, a violated
     /// invariant, a service that stayed down, and the downtime. Rows whose service stayed down are not ranked by time.
     /// </summary>
-    private IEnumerable<RehearsalRow> WorstFirst(IEnumerable<RehearsalRow> rows) => rows
-        .OrderByDescending(report.Fails)
+    private IEnumerable<RehearsalRow> SortWorstFirst(IEnumerable<RehearsalRow> rows) => rows
+        .OrderByDescending(report.HasUnacceptedFailure)
         .ThenByDescending(row => row.HasFailed)
-        .ThenByDescending(row => row.WorstOutage?.Broken is not null)
+        .ThenByDescending(row => row.WorstOutage?.BlamedViolation is not null)
         .ThenByDescending(row => row.UnrecoveredRuns > 0)
         .ThenByDescending(row => row.UnrecoveredRuns > 0 ? TimeSpan.Zero : row.WorstDowntime);
 
@@ -99,24 +101,24 @@ internal sealed class RehearsalSummary(RehearsalReport report, Terminal terminal
     /// Lists the most important fixes. Those that 'ocf doctor' suggests appear only if the rehearsal has found none,
     /// because the doctor often reports problems that a change tried by the rehearsal also solves.
     /// </summary>
-    private IEnumerable<string> FixLines()
+    private IEnumerable<string> FormatFixLines()
     {
-        var fixes = TriedFixes();
-        if (fixes.Count == 0) fixes = DoctorFixes();
+        var fixes = RankTriedFixes();
+        if (fixes.Count == 0) fixes = RankDoctorFixes();
         if (fixes.Count == 0) yield break;
         yield return "";
         yield return fixes.Count > MaxFixes ? $"Fix first ({MaxFixes} of {fixes.Count})" : "Fix first";
-        foreach (var (place, fix) in fixes.Take(MaxFixes).Index())
+        foreach (var (index, fix) in fixes.Take(MaxFixes).Index())
         {
-            yield return Truncate($"{place + 1}. {Advice.Describe(fix.Change, rejected: [])}", rows: 2);
-            yield return Truncate($"   {fix.Effect}", rows: 2);
+            yield return Truncate($"{index + 1}. {Advice.Describe(fix.Change, rejected: [])}", maxScreenRows: 2);
+            yield return Truncate($"   {fix.Effect}", maxScreenRows: 2);
         }
     }
 
     /// <summary>
     /// Returns the changes that helped, by importance, leaving out any that is part of a more important one.
     /// </summary>
-    private List<RankedFix> TriedFixes()
+    private List<RankedFix> RankTriedFixes()
     {
         var chosen = new List<RankedFix>();
         foreach (var fix in FixesForRows().Concat(FixesForRandomFaults()).OrderBy(each => each.Harm))
@@ -137,9 +139,9 @@ internal sealed class RehearsalSummary(RehearsalReport report, Terminal terminal
         group advice by advice.Change ?? "" into sameChange
         orderby sameChange.Count() descending
         // Before is the row without the fix. The effect is shown on the worst row, preferably not of an auxiliary.
-        let worst = sameChange.OrderBy(each => HarmOf(each.Before))
+        let worst = sameChange.OrderBy(each => ClassifyHarm(each.Before))
             .ThenBy(each => report.Auxiliary.Contains(each.Before.Service)).First()
-        select new RankedFix(sameChange.Key, EffectOf(worst), HarmOf(worst.Before), worst.Fixes);
+        select new RankedFix(sameChange.Key, DescribeEffect(worst), ClassifyHarm(worst.Before), worst.Fixes);
 
     private IEnumerable<RankedFix> FixesForRandomFaults() =>
         from failure in _rehearsal.Swarm.Failures
@@ -149,7 +151,7 @@ internal sealed class RehearsalSummary(RehearsalReport report, Terminal terminal
         select new RankedFix(
             failure.Change, $"Without it, after random faults: {failure.Description}.", harm, failure.Fixes);
 
-    private List<RankedFix> DoctorFixes() =>
+    private List<RankedFix> RankDoctorFixes() =>
     [
         .. from found in _rehearsal.DoctorFindings
            let finding = found.Finding
@@ -160,18 +162,18 @@ internal sealed class RehearsalSummary(RehearsalReport report, Terminal terminal
                sameChange.Key, $"'ocf doctor' finds: {sameChange.First().Problem}.", Harm.Slowness, Parts: []),
     ];
 
-    private static Harm HarmOf(RehearsalRow row)
+    private static Harm ClassifyHarm(RehearsalRow row)
     {
-        if (row.WorstOutage?.Broken is not null) return Harm.DataLoss;
+        if (row.WorstOutage?.BlamedViolation is not null) return Harm.DataLoss;
         return row.HasFailed ? Harm.Outage : Harm.Slowness;
     }
 
-    private static string EffectOf(Advice advice)
+    private static string DescribeEffect(Advice advice)
     {
         var before = advice.Before;
         var service = before.Service.Id;
         if (advice.After is not { } after) return $"Without it, {service} never runs.";
-        return $"{service}, when {before.Title}: {before.Result} now, {after.Result} with this fix.";
+        return $"{service}, when {before.Title}: {before.ResultText} now, {after.ResultText} with this fix.";
     }
 
     /// <summary>One entry of the list "Fix first".</summary>

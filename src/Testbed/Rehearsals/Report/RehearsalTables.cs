@@ -15,9 +15,11 @@ internal static class RehearsalTables
     {
         var name = report.Rehearsal.Name;
         var suites = report.Rows
-            .Select(rows => new JUnitSuite(
-                $"{name}.{rows.Key.Id}", File: "", TimeSpan.Zero, [.. rows.Select(row => ToTestCase(row, report))]))
-            .Append(new JUnitSuite($"{name}.{RehearsalSwarm.Name}", File: "", TimeSpan.Zero, [.. RandomCases(report)]));
+            .Select(rowsOfService => new JUnitSuite(
+                $"{name}.{rowsOfService.Key.Id}", File: "", TimeSpan.Zero,
+                [.. rowsOfService.Select(row => ToTestCase(row, report))]))
+            .Append(new JUnitSuite(
+                $"{name}.{RehearsalSwarm.Name}", File: "", TimeSpan.Zero, [.. CreateRandomFaultCases(report)]));
         JUnitDocument.Write(suites, TimeSpan.Zero, stream);
     }
 
@@ -28,11 +30,12 @@ internal static class RehearsalTables
     {
         if (!row.HasFailed) return new JUnitCase(row.Fault.Name, JUnitResult.Passed);
         // A failure that the user has accepted is reported as skipped, so that it does not fail the build.
-        var result = report.Fails(row) ? JUnitResult.Failure : JUnitResult.Skipped;
-        return new JUnitCase(row.Fault.Name, result, OutcomeOf(row), $"{row.Title}: {report.ResultOf(row)}", row.Why);
+        var result = report.HasUnacceptedFailure(row) ? JUnitResult.Failure : JUnitResult.Skipped;
+        return new JUnitCase(
+            row.Fault.Name, result, GetOutcome(row), $"{row.Title}: {report.ResultOf(row)}", row.Explanation);
     }
 
-    private static IEnumerable<JUnitCase> RandomCases(RehearsalReport report)
+    private static IEnumerable<JUnitCase> CreateRandomFaultCases(RehearsalReport report)
     {
         var failures = report.Rehearsal.Swarm.Failures;
         if (failures.Count == 0) yield return new JUnitCase(RehearsalSwarm.Name, JUnitResult.Passed);
@@ -48,13 +51,13 @@ internal static class RehearsalTables
         var hasDowntime = row.UnrecoveredRuns < row.Runs;
         return
         [
-            row.Service.Id, row.Fault.Name, OutcomeOf(row), report.IsAccepted(row) ? "true" : "false", Cell(row.Runs),
-            Cell(row.UnrecoveredRuns), hasDowntime ? JUnitDocument.Seconds(row.MedianDowntime) : "",
-            hasDowntime && row.UnrecoveredRuns == 0 ? JUnitDocument.Seconds(row.WorstDowntime) : "",
+            row.Service.Id, row.Fault.Name, GetOutcome(row), report.IsAccepted(row) ? "true" : "false", Cell(row.Runs),
+            Cell(row.UnrecoveredRuns), hasDowntime ? JUnitDocument.FormatSeconds(row.MedianDowntime) : "",
+            hasDowntime && row.UnrecoveredRuns == 0 ? JUnitDocument.FormatSeconds(row.WorstDowntime) : "",
             row.WorstOutage is { } worst ? Cell(worst.Seed) : "",
         ];
     }
 
-    private static string OutcomeOf(RehearsalRow row) =>
+    private static string GetOutcome(RehearsalRow row) =>
         FailureLine.FromRow(row).FirstOrDefault()?.Outcome ?? "recovers";
 }

@@ -36,7 +36,7 @@ internal sealed class RehearsalText(RehearsalReport report, Terminal terminal)
         // The failures of the swarm. Those that the user has not accepted with --accept are highlighted.
         output.WriteLine($"\n{RehearsalSwarm.Title}: {rehearsal.Swarm.Summary}");
         foreach (var failure in rehearsal.Swarm.Failures)
-            Write(sections.ItemOf(failure), isBad: !report.IsAccepted(failure));
+            Write(sections.CreateItem(failure), isHighlighted: !report.IsAccepted(failure));
 
         foreach (var section in sections.Findings.Concat(sections.Import).Concat(sections.Notes)) Write(section);
         output.WriteLine($"\n{verdict}");
@@ -49,29 +49,30 @@ internal sealed class RehearsalText(RehearsalReport report, Terminal terminal)
     }
 
     /// <summary>
-    /// Prints a service's table, with a row for each fault: the median and the worst downtime, and under "times" whether
-    /// the durations behind them were measured or guessed.
+    /// Prints a service's table, with a row for each fault: the median and the worst downtime, and under "times"
+    /// whether the durations behind them were measured or guessed.
     /// </summary>
     private void Write(RehearsedService service)
     {
         var heading = $"{service.Id} is down when";
         var rows = report.Rows[service];
         // Each title is indented by two spaces.
-        var width = rows.Select(row => row.Title.Length + 2).Append(heading.Length).Append(TitleWidth).Max();
-        terminal.Output.WriteUnwrapped($"\n{heading.PadRight(width)} {FormatColumns("median", "worst", "times")}");
+        var titleColumnWidth = rows.Select(row => row.Title.Length + 2).Append(heading.Length).Append(TitleWidth).Max();
+        terminal.Output
+            .WriteUnwrapped($"\n{heading.PadRight(titleColumnWidth)} {FormatColumns("median", "worst", "times")}");
         foreach (var row in rows)
-            terminal.Output.WriteUnwrapped($"  {row.Title.PadRight(width - 2)} {FormatFigures(row)}");
+            terminal.Output.WriteUnwrapped($"  {row.Title.PadRight(titleColumnWidth - 2)} {FormatFigures(row)}");
     }
 
     private void Write(ReportSection section)
     {
         if (section.Items.Length > 0) terminal.Output.WriteLine($"\n{section.Title}");
-        foreach (var item in section.Items) Write(item, isBad: false);
+        foreach (var item in section.Items) Write(item, isHighlighted: false);
     }
 
-    private void Write(ReportItem item, bool isBad)
+    private void Write(ReportItem item, bool isHighlighted)
     {
-        terminal.Output.WriteLine($"- {(isBad ? terminal.ColorFailure(item.Head) : item.Head)}");
+        terminal.Output.WriteLine($"- {(isHighlighted ? terminal.ColorFailure(item.Head) : item.Head)}");
         foreach (var line in item.Lines) terminal.Output.WriteLine($"  {line}");
         if (item.Attribution is { } attribution) terminal.Output.WriteLine($"  {attribution.Sentence}");
         if (item.Commands.Count > 0) terminal.Output.WriteLine($"  {ReportItem.CommandsTitle}");
@@ -81,7 +82,7 @@ internal sealed class RehearsalText(RehearsalReport report, Terminal terminal)
     /// <summary>Formats a row's downtimes, or else its failure, which is dimmed if the user has accepted it.</summary>
     private string FormatFigures(RehearsalRow row)
     {
-        if (report.Fails(row)) return terminal.ColorFailure(row.FailureText);
+        if (report.HasUnacceptedFailure(row)) return terminal.ColorFailure(row.FailureText);
         if (row.HasFailed) return terminal.Dim(report.ResultOf(row));
         return FormatColumns(Rehearsal.FormatTime(row.MedianDowntime), Rehearsal.FormatTime(row.WorstDowntime),
             Rehearsal.NameOf(row.Basis));

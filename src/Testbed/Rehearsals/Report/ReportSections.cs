@@ -42,21 +42,21 @@ internal sealed class ReportSections(RehearsalReport report)
     /// </summary>
     public ReportSection[] Findings =>
     [
-        SectionOf("What to fix", report.Fails),
-        SectionOf("What to make faster", row => row.RecoversSafely && !report.Fails(row)),
-        new("What 'ocf doctor' finds", [.. _rehearsal.DoctorFindings.Select(ItemOf)]),
-        new("What is accepted", [.. report.Accepted.All.Except(report.UnusedAcceptances).Select(ItemOf)]),
-        new("What is accepted, but did not occur", [.. report.UnusedAcceptances.Select(ItemOf)]),
+        BuildAdviceSection("What to fix", report.HasUnacceptedFailure),
+        BuildAdviceSection("What to make faster", row => row.RecoversSafely && !report.HasUnacceptedFailure(row)),
+        new("What 'ocf doctor' finds", [.. _rehearsal.DoctorFindings.Select(CreateItem)]),
+        new("What is accepted", [.. report.Accepted.All.Except(report.UnusedAcceptances).Select(CreateItem)]),
+        new("What is accepted, but did not occur", [.. report.UnusedAcceptances.Select(CreateItem)]),
     ];
 
     /// <summary>The sections on what the rehearsal's results rest on.</summary>
     public ReportSection[] Notes =>
     [
         new("Where the times come from (a row is marked by the least reliable one)", DescribeTimeSources()),
-        new("What is assumed", [.. _rehearsal.Assumed.Select(each => new ReportItem(each))]),
+        new("What is assumed", [.. _rehearsal.AssumptionTexts.Select(each => new ReportItem(each))]),
     ];
 
-    public ReportItem ItemOf(SwarmFailure failure) => report.IsAccepted(failure)
+    public ReportItem CreateItem(SwarmFailure failure) => report.IsAccepted(failure)
         ? new($"{failure.Description} ({failure.RunCountText}; accepted)")
         : new($"{failure.Description} ({failure.RunCountText})", failure.Remedy)
         {
@@ -73,20 +73,20 @@ internal sealed class ReportSections(RehearsalReport report)
            orderby sameSource.Key descending
            let subjectsByTimes = sameSource.GroupBy(each => each.Times, each => each.Subject)
            select new ReportItem(
-               Explain(sameSource.Key),
+               DescribeTimeSource(sameSource.Key),
                [.. subjectsByTimes.Select(items => $"{Rehearsal.FormatList(items)}: {items.Key}")]),
     ];
 
-    private static ReportItem ItemOf(Acceptance accepted) => new(
+    private static ReportItem CreateItem(Acceptance accepted) => new(
         $"{accepted.Line}{(accepted.Reason == "" ? "" : ": ")}{accepted.Reason} ({Path.GetFileName(accepted.Place)})");
 
-    private static ReportItem ItemOf(DoctorFinding found)
+    private static ReportItem CreateItem(DoctorFinding found)
     {
         var (file, line, _, _, isError, problem, remedy) = found.Finding;
         var title = $"{(isError ? "error" : "warning")}: {problem} ({FormatLocation(file, line)})";
         return new(title, remedy == "" ? [] : [$"Fix: {remedy}"])
         {
-            Attribution = found.Whose, Commands = found.Commands,
+            Attribution = found.Attribution, Commands = found.Commands,
         };
     }
 
@@ -118,7 +118,7 @@ internal sealed class ReportSections(RehearsalReport report)
     private static string FormatLocation(string file, int line) =>
         Path.GetFileName(file) + (line > 0 ? $":{line}" : "");
 
-    private static string Explain(TimeBasis basis) => Rehearsal.NameOf(basis) + basis switch
+    private static string DescribeTimeSource(TimeBasis basis) => Rehearsal.NameOf(basis) + basis switch
     {
         TimeBasis.Measured => ", in your cluster:",
         TimeBasis.Lab => ", with Debian's agents, no data and emulated devices; yours may be much slower:",
@@ -129,7 +129,7 @@ internal sealed class ReportSections(RehearsalReport report)
     /// Builds a section from the advice for the matching rows. A row is the effect of one fault on one service. Each
     /// advice holds the row as rehearsed (<c>Before</c>), and the row with the remedy applied (<c>After</c>).
     /// </summary>
-    private ReportSection SectionOf(string title, Func<RehearsalRow, bool> includesRow)
+    private ReportSection BuildAdviceSection(string title, Func<RehearsalRow, bool> includesRow)
     {
         // Auxiliary services, which no client uses, come last.
         var sortedAdvice = _rehearsal.Advice
@@ -139,7 +139,8 @@ internal sealed class ReportSections(RehearsalReport report)
 
         // Rows with the same explanation, remedy and attribution (Whose) share one item, with a line for each fault.
         var items = new List<ReportItem>();
-        foreach (var similar in sortedAdvice.GroupBy(advice => (advice.Before.Why, advice.Remedy, advice.Whose)))
+        foreach (var similar in sortedAdvice.GroupBy(
+            advice => (advice.Before.Explanation, advice.Remedy, advice.Attribution)))
         {
             var (explanation, remedy, attribution) = similar.Key;
             var services = Rehearsal.FormatList(similar.Select(each => each.Before.Service.Id));
@@ -157,11 +158,12 @@ internal sealed class ReportSections(RehearsalReport report)
     /// <summary>
     /// Describes what one fault does to the service that fares worst, and the result with the remedy if that was tried.
     /// </summary>
-    private static string DescribeEffect(IGrouping<string, Advice> similar)
+    private static string DescribeEffect(IGrouping<string, Advice> adviceForFault)
     {
-        var worst = similar.OrderBy(each => (each.Before.WorstOutage?.Severity, each.After?.WorstDowntime)).Last();
+        var worst =
+            adviceForFault.OrderBy(each => (each.Before.WorstOutage?.Severity, each.After?.WorstDowntime)).Last();
         return worst.After is { } after
-            ? $"Tried when {worst.Before.Title}: {worst.Before.Result} before, {after.Result} after (at worst)."
-            : $"When {worst.Before.Title}: {worst.Before.Result}.";
+            ? $"Tried when {worst.Before.Title}: {worst.Before.ResultText} before, {after.ResultText} after (at worst)."
+            : $"When {worst.Before.Title}: {worst.Before.ResultText}.";
     }
 }

@@ -18,7 +18,7 @@ public sealed class TypedValueTests
     public void A_remote_node_writes_only_texts(StateType type, bool isRelayed)
     {
         var action = new StateAction(StateActionKind.Set, $"{AttributeName.Prefix}x", "abc", Type: type);
-        Assert.Equal(isRelayed, AttributeRelay.MayBeRelayed(new StateCommand([], [action], "")));
+        Assert.Equal(isRelayed, AttributeRelay.IsRelayable(new StateCommand([], [action], "")));
     }
 
     [Fact]

@@ -50,10 +50,10 @@ public sealed class ContactsTests
         var (contacts, view) = (Contacts(0, 3), ViewOf("012", 3));
         var apart = Of(0, "12", "0", "0");
         Assert.Equal(Set("012"), Group(contacts, apart, view, default));
-        Assert.Equal(Set("12"), contacts.MembersWithPendingBreaks);
+        Assert.Equal(Set("12"), contacts.MembersWithLinksInGracePeriod);
         Assert.Equal(Set("012"), Group(contacts, apart, view, default(Instant) + TimeSpan.FromSeconds(2)));
         Assert.Equal(Set("01"), Group(contacts, apart, view, Late));
-        Assert.True(contacts.MembersWithPendingBreaks.IsEmpty);
+        Assert.True(contacts.MembersWithLinksInGracePeriod.IsEmpty);
     }
 
     // For each node the nodes of which it loses many heartbeats; 2 and 3 have lost contact.

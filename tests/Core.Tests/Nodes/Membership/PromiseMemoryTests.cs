@@ -4,7 +4,7 @@ namespace Ocf.Tests;
 
 public sealed class PromiseMemoryTests
 {
-    private static readonly PromiseMemory Snapshot = PromiseMemory.ForNewStore(49).With(new PromiseMark(100, 5));
+    private static readonly PromiseMemory Snapshot = PromiseMemory.ForNewStore(49).WithPromise(new PromiseMark(100, 5));
 
     [Theory]
     [InlineData(40, 3, false)]
@@ -17,7 +17,8 @@ public sealed class PromiseMemoryTests
     [InlineData(300, 9, false)]
     public void Later_promises_of_a_restored_store_hide_no_lost_one(ulong incarnation, ulong epoch, bool isLost)
     {
-        Assert.Equal(isLost, Snapshot.With(new PromiseMark(300, 9)).LacksPromise(new PromiseMark(incarnation, epoch)));
+        Assert.Equal(
+            isLost, Snapshot.WithPromise(new PromiseMark(300, 9)).LacksPromise(new PromiseMark(incarnation, epoch)));
     }
 
     [Fact]
@@ -31,7 +32,7 @@ public sealed class PromiseMemoryTests
     {
         var memory = Snapshot;
         for (ulong restart = 1; restart <= 3 * PromiseMemory.MaxOwnMarks; restart++)
-            memory = memory.With(new PromiseMark(100 + restart, 5 + restart));
+            memory = memory.WithPromise(new PromiseMark(100 + restart, 5 + restart));
 
         Assert.Equal(PromiseMemory.MaxOwnMarks, memory.Own.Count);
         Assert.False(memory.LacksPromise(new PromiseMark(100, 5)));

@@ -47,7 +47,9 @@ public sealed class SelfFencingTests
         Assert.Equal(then, Assert.Single(after.Take<PowerCall>()).Action);
     }
 
-    /// <summary>An inherited watchdog is left to expire, so the node is a member for some time after this read.</summary>
+    /// <summary>
+    /// An inherited watchdog is left to expire, so the node is a member for some time after this read.
+    /// </summary>
     [Fact]
     public void A_restarted_daemon_that_finds_its_pill_reports_the_coming_reset()
     {

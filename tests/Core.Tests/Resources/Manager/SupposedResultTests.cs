@@ -29,7 +29,7 @@ public sealed class SupposedResultTests
                 if (action == AgentAction.Monitor) bench.Deliver(bench.Take<MonitorDue>()[^1]);
                 else bench.Order(0, action);
                 var reply = new AgentReply(bench.Call().Id, AgentOutcome.Exited, action == actions[^1] ? code : 0, "");
-                var supposed = ForecastSimulation.StatusAfter(cluster, 0, reported, action, reply);
+                var supposed = ForecastSimulation.ComputeStatusAfter(cluster, 0, reported, action, reply);
                 bench.Deliver(reply);
                 if (bench.Take<ResourceReport>() is [.., var last]) reported = last.Status;
                 Assert.Equal((onFail, code, Essence(reported)), (onFail, code, Essence(supposed)));

@@ -24,7 +24,7 @@ public sealed class BacklogTests
         {
             Start(table, plan);
             Assert.InRange(plan.Actions.Count, Math.Min(Limit, Count - done), 2 * Limit);
-            Assert.NotEmpty(plan.Scheduled?.GetDueActions(table.Situation.Configuration.Groups[^1]) ?? []);
+            Assert.NotEmpty(plan.Executor?.GetDueActions(table.Situation.Configuration.Groups[^1]) ?? []);
         }
     }
 
@@ -68,6 +68,6 @@ public sealed class BacklogTests
         var (resource, node, _) = plan.Actions[0];
         table.Do(plan.Actions[0]);
         var now = table.Situation.Table[node, resource];
-        Assert.True(plan.Scheduled?.TryAdvance(resource, node, now with { State = ResourceState.Starting }, now));
+        Assert.True(plan.Executor?.TryAdvance(resource, node, now with { State = ResourceState.Starting }, now));
     }
 }

@@ -113,9 +113,9 @@ public sealed class TicketLeaseTests
     {
         GrantToNorth();
         Site("north").HandOver("south", 1);
-        var revoked = Site("south").Propose(isGrant: false);
+        var revoked = Site("south").ProposeTerm(isGrant: false);
         Run(60, isHandoverFirst ? ["north", "south"] : ["south", "north"]);
-        Assert.Equal((revoked, revoked), (Site("north").Term, Site("south").Term));
+        Assert.Equal((revoked, revoked), (Site("north").MajorityTerm, Site("south").MajorityTerm));
     }
 
     [Fact]
@@ -144,7 +144,7 @@ public sealed class TicketLeaseTests
             handover.Advance(_now, i < served ? new("geo", 0, IsServing: true) : new("geo", 1, MayMove: true), true);
         }
 
-        Assert.Equal(next, Site("north").Term.Site);
+        Assert.Equal(next, Site("north").MajorityTerm.Site);
     }
 
     [Fact]
@@ -157,9 +157,9 @@ public sealed class TicketLeaseTests
             routes.SendCall(_now, call, default, NodeSet.Empty, new Effects());
         routes.OnRelayReply(_now, new TicketRelayed(default, 1, answer));
         routes.OnReply(_now, new ArbiterReply(1, answer), default, new Effects());
-        Assert.Equal(TicketTerm.None, client.Term);
+        Assert.Equal(TicketTerm.None, client.MajorityTerm);
         routes.OnRelayReply(_now, new TicketRelayed(default, 2, answer));
-        Assert.Equal(term, client.Term);
+        Assert.Equal(term, client.MajorityTerm);
     }
 
     [Fact]

@@ -22,11 +22,11 @@ internal sealed class ClusterIdentityAssigner
     private (long Date, Instant At) _start;
 
     /// <summary>The cluster's identity; null until it is stored.</summary>
-    public ClusterIdentity? Cluster { get; private set; }
+    public ClusterIdentity? Identity { get; private set; }
 
     public void Restore(Instant now, Started started)
     {
-        Cluster = started.Cluster;
+        Identity = started.Cluster;
         _entropy = started.Entropy;
         _start = (started.Date, now);
     }
@@ -41,7 +41,7 @@ internal sealed class ClusterIdentityAssigner
     /// </param>
     public ClusterIdentity? CreateProposal(Instant now, View view, bool isLogEmpty)
     {
-        if (Cluster is not null || view.Level < FeatureLevel.Identity) return null;
+        if (Identity is not null || view.Level < FeatureLevel.Identity) return null;
         // The ID is the random number, but never zero.
         var id = Math.Max(_entropy, 1);
         var secondsSinceStart = (now - _start.At).Ticks / TimeSpan.TicksPerSecond;
@@ -53,8 +53,8 @@ internal sealed class ClusterIdentityAssigner
     /// <summary>Persists and announces the committed identity, if there is one and it is new to this node.</summary>
     public void AdoptCommitted(ClusterIdentity? committed, Effects effects)
     {
-        if (committed is null || committed.Id == Cluster?.Id) return;
-        Cluster = committed;
+        if (committed is null || committed.Id == Identity?.Id) return;
+        Identity = committed;
         effects.Write(new IdentityRecord(committed));
         effects.Raise(new ClusterIdentified(committed));
     }

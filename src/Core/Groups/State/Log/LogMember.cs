@@ -29,7 +29,7 @@ namespace Ocf.Groups;
 /// </para>
 /// </remarks>
 internal sealed class LogMember(
-    NodeId self, ClusterConfiguration configuration, ReplicatedLog log, StateMachine machine,
+    NodeId self, ClusterConfiguration configuration, ReplicatedLog log, StateMachine stateMachine,
     ClusterIdentityAssigner identityAssigner,
     Authority authority)
 {
@@ -141,14 +141,15 @@ internal sealed class LogMember(
     {
         Invariant.That(changed is Reconfigured or VotesChanged, changed.GetType());
         if (changed is Reconfigured { Next: var next }) configuration = next;
-        if (changed is not VotesChanged { Configuration: var votes }) return;
+        if (changed is not VotesChanged { Configuration: var newConfiguration }) return;
         // No node of a pair may have more than one vote. Otherwise that node could commit alone as a majority, while
         // the other could still continue without it as the survivor.
         Invariant.That(
-            !PairRules.SurvivorCommitsAlone(votes) || votes.Nodes.All(node => node.Votes <= 1), votes.Nodes.Count);
+            !PairRules.SurvivorCommitsAlone(newConfiguration) || newConfiguration.Nodes.All(node => node.Votes <= 1),
+            newConfiguration.Nodes.Count);
 
         // The new configuration may have more nodes, so grow the array of reports.
-        votes.MemberNodes.MakeRoomIn(ref _reports);
+        newConfiguration.MemberNodes.MakeRoomIn(ref _reports);
     }
 
     /// <summary>Loads the log, the state and the behind flag from the records of the previous incarnation.</summary>
@@ -158,12 +159,12 @@ internal sealed class LogMember(
         var records = started.Records;
         _generation = started.Generation?.Number ?? 0;
         log.Restore(records, effects);
-        machine.Restore(log.Snapshot);
-        _commitIndex = machine.LastApplied.Position;
+        stateMachine.Restore(log.Snapshot);
+        _commitIndex = stateMachine.LastApplied.Position;
         _behindRecord = records.OfType<BehindRecord>().SingleOrDefault() ?? _behindRecord;
         if (IsBehind) effects.Raise(new StateBehind(IsBehind: true));
         if (started.GetPendingRecovery() is not null) AcceptLoss(effects);
-        Invariant.That(machine.LastApplied == log.Snapshot.At, machine.LastApplied, log.Snapshot.At);
+        Invariant.That(stateMachine.LastApplied == log.Snapshot.At, stateMachine.LastApplied, log.Snapshot.At);
     }
 
     /// <summary>
@@ -247,16 +248,16 @@ internal sealed class LogMember(
     public bool TryStartLeadingAfterGap(StateEditor editor, Effects effects)
     {
         if (LocalLeader is not null || Leader != self || View is not { } view) return false;
-        while (machine.LastApplied.Position < log.Last.Position)
-            machine.Apply(log[machine.LastApplied.Position + 1], editor);
+        while (stateMachine.LastApplied.Position < log.Last.Position)
+            stateMachine.Apply(log[stateMachine.LastApplied.Position + 1], editor);
 
         // If the generation is unchanged, this is a takeover.
         if (IsLogOfCurrentGeneration) DropDatabaseRecords();
         var skippedRevisions = CountEpochsSinceLastEntry(view) * EpochGaps.RevisionsPerEpoch;
         var skippedTo = new LogPoint(view.Id.Packed, log.Last.Position + skippedRevisions);
-        var (head, chunks) = machine.CreateSnapshot();
+        var (head, chunks) = stateMachine.CreateSnapshot();
         log.Compact(new StateSnapshot(head with { At = skippedTo }, chunks), effects);
-        machine.Restore(log.Snapshot);
+        stateMachine.Restore(log.Snapshot);
         StartLeading(view, effects);
         return true;
     }
@@ -316,7 +317,7 @@ internal sealed class LogMember(
         if (log.Last.Term == View.Id.Packed)
         {
             // Until this node has applied an entry of this view, each batch moves the catch-up target forward.
-            var hasAppliedEntryOfView = machine.LastApplied.Term == View.Id.Packed;
+            var hasAppliedEntryOfView = stateMachine.LastApplied.Term == View.Id.Packed;
             if (_backlogEnd is null || !hasAppliedEntryOfView) _backlogEnd = leaderCommitIndex;
             MarkCaughtUp(effects);
         }
@@ -358,12 +359,12 @@ internal sealed class LogMember(
         }
 
         Invariant.That(from == Leader && LocalLeader is null, from, Leader, self);
-        var isNew = snapshot.At.Position > machine.LastApplied.Position;
+        var isNew = snapshot.At.Position > stateMachine.LastApplied.Position;
         if (isNew)
         {
             log.Compact(snapshot, effects);
-            machine.Restore(snapshot);
-            _commitIndex = Math.Max(_commitIndex, machine.LastApplied.Position);
+            stateMachine.Restore(snapshot);
+            _commitIndex = Math.Max(_commitIndex, stateMachine.LastApplied.Position);
         }
 
         Invariant.That(snapshot.At.Position <= log.Last.Position, snapshot.At.Position, log.Last.Position);
@@ -390,7 +391,7 @@ internal sealed class LogMember(
     }
 
     private LogReport CreateLogReport(View view) =>
-        new(view.Id, log.Last, machine.LastApplied, IsBehind, _behindRecord.ForgotBefore);
+        new(view.Id, log.Last, stateMachine.LastApplied, IsBehind, _behindRecord.ForgotBefore);
 
     /// <summary>
     /// Names the member with the most up-to-date log as the leader, once enough members have reported.
@@ -456,11 +457,11 @@ internal sealed class LogMember(
     /// </summary>
     private void DropDatabaseRecords()
     {
-        foreach (var entry in machine.FindEntries(ClusterEntry.DatabasePrefix, isPrefix: true).ToArray())
+        foreach (var entry in stateMachine.FindEntries(ClusterEntry.DatabasePrefix, isPrefix: true).ToArray())
         {
             var lastKeySegment = entry.Key.Split(StateLimits.Below)[^1];
             if (lastKeySegment == ClusterEntry.DatabaseRecordName)
-                machine.RemoveOrHandOver(entry, StateChangeReason.Removed);
+                stateMachine.RemoveOrHandOver(entry, StateChangeReason.Removed);
         }
     }
 
@@ -472,7 +473,7 @@ internal sealed class LogMember(
         // The leader proposes an identity for the cluster. The first identity in the log is the one that counts.
         var isLogEmpty = log.Last.Position == 0;
         var proposedIdentity = identityAssigner.CreateProposal(Now, view, isLogEmpty);
-        LocalLeader = new LogLeader(self, view, log, _commitRule, machine, Now, proposedIdentity, effects);
+        LocalLeader = new LogLeader(self, view, log, _commitRule, stateMachine, Now, proposedIdentity, effects);
         MarkCaughtUp(effects);
         foreach (var node in view.Nodes - self)
             if (_reports[node.Index] is { } report)

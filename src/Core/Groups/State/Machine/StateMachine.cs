@@ -240,7 +240,8 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
 
         if (entries.Count > 0) chunks.Add(new StatePiece([.. entries], Results: []));
 
-        // Estimate a result's size as twice the fixed overhead of an entry. StatePiece.Length is a chunk's size in bytes.
+        // Estimate a result's size as twice the fixed overhead of an entry. StatePiece.Length is a chunk's size in
+        // bytes.
         const int resultsPerChunk = StatePiece.Length / StateLimits.Overhead / 2;
         foreach (var results in _resultsInOrder.Chunk(resultsPerChunk))
             chunks.Add(new StatePiece(Entries: [], results));

@@ -16,10 +16,10 @@ internal readonly struct StateUsage(StateMachine machine, int level)
 
     public IEnumerable<StatusValue> Status =>
     [
-        BytesUsed.CreateValue(SharedBytes),
+        BytesUsed.CreateValue(BytesAgainstLimit),
         BytesLimit.CreateValue(StateLimits.Total),
         new(StateLimits.PercentUsed, PercentUsed),
-        new("bytes in reserves", machine.Bytes - SharedBytes),
+        new("bytes in reserves", machine.Bytes - BytesAgainstLimit),
         Sessions.CreateValue(machine.SessionCount),
     ];
 
@@ -40,8 +40,8 @@ internal readonly struct StateUsage(StateMachine machine, int level)
     /// The bytes that count against the limit. These exclude the reserves, which are space set aside for the cluster's
     /// own entries, such as configurations, so that clients cannot crowd them out.
     /// </summary>
-    private int SharedBytes => machine.Space.GetSharedBytes(level);
+    private int BytesAgainstLimit => machine.Space.GetSharedBytes(level);
 
     // Rounded to the nearest percent, because otherwise a state that refuses every new entry would show 99.
-    private long PercentUsed => (100L * SharedBytes + StateLimits.Total / 2) / StateLimits.Total;
+    private long PercentUsed => (100L * BytesAgainstLimit + StateLimits.Total / 2) / StateLimits.Total;
 }

@@ -30,7 +30,7 @@ public static class ClusterDescription
         var idle = CreateIdleSituation(configuration, configuration.AllNodes) with { Date = date };
         // Plan repeatedly until nothing is left to do. The callback ignores the individual plans.
         var finalSituation = PlanSimulator.RunRounds(idle, (_, _) => { }).Last();
-        return Of(finalSituation);
+        return Export(finalSituation);
     }
 
     /// <summary>
@@ -58,7 +58,7 @@ public static class ClusterDescription
     }
 
     /// <summary>Exports the configuration together with the current status of every node.</summary>
-    internal static SchedulerInput Of(Situation situation)
+    internal static SchedulerInput Export(Situation situation)
     {
         var planningInput = Planner.CreateInput(situation);
         var uncleanNodes = FencingNeed.FindLosses(situation).NotKnownOff;

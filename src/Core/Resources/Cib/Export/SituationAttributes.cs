@@ -61,8 +61,8 @@ internal static class SituationAttributes
     public static AttributeBlock Write(Situation situation)
     {
         var configuration = situation.Configuration;
-        var table = PlanSimulator.CompletePendingActions(situation);
-        var values = new List<(string, string)>();
+        var statuses = PlanSimulator.CompletePendingActions(situation);
+        var properties = new List<(string, string)>();
         AddProperty(ClusterProperty, [.. Fields.Select(each => each.Get(situation))]);
         foreach (var (i, group) in configuration.Groups.Index())
         {
@@ -82,11 +82,11 @@ internal static class SituationAttributes
         foreach (var node in situation.Members)
         {
             // Facts are the node's attributes.
-            values.AddRange((situation.Facts?[node.Index] ?? [])
+            properties.AddRange((situation.Facts?[node.Index] ?? [])
                 .Select(fact => (GetAttributePrefix(node) + fact.Name, fact.Value)));
             foreach (var (i, resource) in configuration.Resources.Index())
             {
-                var status = table[node, i];
+                var status = statuses[node, i];
                 var score = situation.GetPromotionScore(i, node);
                 var hasNothingToRecord =
                     status is { State: ResourceState.Stopped, FailCount: 0, Ban: ResourceBan.None } && score is null;
@@ -102,10 +102,11 @@ internal static class SituationAttributes
         foreach (var node in situation.AbsentDetached & situation.Detached.NodesWithKnownResources)
         foreach (var resource in configuration.Resources)
             AddProperty(GetPropertyName(resource, node), (long)situation.Detached.StateOf(node, resource.Id));
-        return SchedulerModel.CreateAttributeBlock(values);
+        return SchedulerModel.CreateAttributeBlock(properties);
 
         void AddProperty(string name, params long[] numbers) =>
-            values.Add((name, string.Join(' ', numbers.Select(each => each.ToString(CultureInfo.InvariantCulture)))));
+            properties.Add(
+                (name, string.Join(' ', numbers.Select(each => each.ToString(CultureInfo.InvariantCulture)))));
     }
 
     public static string GetPropertyName(ResourceGroup group) => $"ocf-group-{group.Id}";

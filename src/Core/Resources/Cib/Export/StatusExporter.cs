@@ -17,8 +17,8 @@ internal static class StatusExporter
     private const int RunningPromoted = 8;
 
     // The call numbers only put the operations of a history in order.
-    private static readonly OperationRecord Start = CreateFinishedOperation("start", call: 2);
-    private static readonly OperationRecord Promote = CreateFinishedOperation("promote", call: 3);
+    private static readonly OperationRecord StartOperation = CreateFinishedOperation("start", call: 2);
+    private static readonly OperationRecord PromoteOperation = CreateFinishedOperation("promote", call: 3);
     private static readonly OperationRecord FailedMonitor =
         CreateFinishedOperation("monitor", call: 4, GenericError) with { IntervalMs = 10_000 };
 
@@ -41,7 +41,7 @@ internal static class StatusExporter
             if (status.FailCount > 0)
                 attributes.Add(($"fail-count-{resource.Id}", SchedulerModel.FormatNumber(status.FailCount)));
             // A resource without a recurring monitor has the interval zero.
-            if (resource.Monitor > TimeSpan.Zero) history = WithMonitor(history, resource, status.State);
+            if (resource.Monitor > TimeSpan.Zero) history = ApplyRecurringMonitor(history, resource, status.State);
             records.Add(
                 new ResourceRecord(resource.Id, agent.Class, agent.Provider, agent.Type, Container: null, history));
         }
@@ -69,15 +69,15 @@ internal static class StatusExporter
             CopyState.Unknown => [],
             CopyState.Stopped =>
                 [CreateFinishedOperation("monitor", call: 1, NotRunning) with { Expected = NotRunning }],
-            CopyState.Started => [Start, .. ListIncomingMigrations()],
-            CopyState.Promoted => [Start, .. ListIncomingMigrations(), Promote],
-            CopyState.Broken => [Start, FailedMonitor],
-            CopyState.BrokenPrimary => [Start, Promote, FailedMonitor],
-            CopyState.BrokenRole => [Start, Promote, FailedMonitor with { OnFail = "demote" }],
-            CopyState.Blocked => [Start, FailedMonitor with { OnFail = "block" }],
-            CopyState.StopFailed => [Start, CreateFinishedOperation("stop", call: 3, GenericError)],
+            CopyState.Started => [StartOperation, .. ListIncomingMigrations()],
+            CopyState.Promoted => [StartOperation, .. ListIncomingMigrations(), PromoteOperation],
+            CopyState.Broken => [StartOperation, FailedMonitor],
+            CopyState.BrokenPrimary => [StartOperation, PromoteOperation, FailedMonitor],
+            CopyState.BrokenRole => [StartOperation, PromoteOperation, FailedMonitor with { OnFail = "demote" }],
+            CopyState.Blocked => [StartOperation, FailedMonitor with { OnFail = "block" }],
+            CopyState.StopFailed => [StartOperation, CreateFinishedOperation("stop", call: 3, GenericError)],
             // Leftover or Departed: the resource has migrated from this node to copy.Peer, or is doing so.
-            _ => [Start,
+            _ => [StartOperation,
                 CreateFinishedOperation("migrate_to", call: 3) with { MigrateTarget = cluster.NameOf(copy.Peer) }],
         };
 
@@ -94,7 +94,8 @@ internal static class StatusExporter
     /// Gives a final failed monitor the configured interval, or appends a successful monitor to the history of a
     /// running resource.
     /// </summary>
-    private static OperationRecord[] WithMonitor(OperationRecord[] history, Resource resource, ResourceState state)
+    private static OperationRecord[] ApplyRecurringMonitor(
+        OperationRecord[] history, Resource resource, ResourceState state)
     {
         var last = history[^1];
         var isPromoted = state == ResourceState.Promoted;

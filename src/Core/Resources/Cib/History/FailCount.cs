@@ -16,7 +16,7 @@ internal sealed class FailCount
     {
         Invariant.That(instance.IsPrimitive);
         _instance = instance;
-        _isInAnonymousClone = instance.EnclosingClone is { Clone.IsUnique: false };
+        _isInAnonymousClone = instance.EnclosingClone is { CloneSettings.IsUnique: false };
         if (node.FailureAttributes.Count == 0) return;
         Count = AddFailCounts(node, count: 0);
         if (instance is { IsContainer: true, Definition.IsImplied: false })

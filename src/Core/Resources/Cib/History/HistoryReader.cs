@@ -90,7 +90,7 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder instance
     {
         Invariant.That(node.Index < state.Nodes.Count);
         // A member is "gone" if it is offline and will not be fenced: it was powered off or left cleanly, or fencing is
-        // disabled. It is assumed to run nothing, apart from the exceptions in EvaluateRecordOfGoneNode.
+        // disabled. It is assumed to run nothing, apart from the exceptions in CheckIfActiveOnGoneNode.
         var awaitsFencing = node.IsUnclean && state.Options.FencingEnabled;
         var isGone = !node.IsOnline && !node.IsRemote && !awaitsFencing;
         var records = node.Record?.Resources ?? [];
@@ -100,7 +100,7 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder instance
             var isReplaceable = IsReplaceable(node, record);
             var isForThisPass = replaceableFilter is null || replaceableFilter == isReplaceable;
             if (!isForThisPass || record.Operations.Count == 0) continue;
-            var isHandled = !isGone && TryRecordAbsence(node, record);
+            var isHandled = !isGone && TryHandleEmptyProbe(node, record);
             if (!isHandled) Read(node, record, isGone);
         }
     }
@@ -128,7 +128,7 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder instance
     /// Handles the record of a probe that found nothing, and returns true if this is one. A cluster has such a record
     /// for nearly every resource on every node, so they skip the replay to save time.
     /// </summary>
-    private bool TryRecordAbsence(Node node, ResourceRecord record)
+    private bool TryHandleEmptyProbe(Node node, ResourceRecord record)
     {
         Invariant.That(record.Operations.Count > 0);
         if (record.Operations is not
@@ -147,13 +147,13 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder instance
     private void Read(Node node, ResourceRecord record, bool isGone)
     {
         Invariant.That(record.Operations.Count > 0);
-        if (isGone && !EvaluateRecordOfGoneNode(node, record)) return;
+        if (isGone && !CheckIfActiveOnGoneNode(node, record)) return;
         var (instance, replay) = MatchRecord(node, record);
         if (instance is null) return;
         var isActive = replay.Role > Role.Stopped;
         if (replay.HasKnownState || isActive) instance.Records[node.Index] = record;
         ApplyBansAndFailureFlags(instance, node, replay);
-        if (replay.OutgoingMigration is { } departure) _outgoingMigrations.Add((instance, node, departure));
+        if (replay.OutgoingMigration is { } migration) _outgoingMigrations.Add((instance, node, migration));
         if (!isActive)
         {
             // Responses are ordered by severity. A stopped resource needs none that is a restart or milder.
@@ -185,7 +185,7 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder instance
     /// managed resources. If this record shows otherwise, the shutdown is not trusted, and the node is marked for
     /// fencing. A record of an unknown resource adds an orphan.
     /// </summary>
-    private bool EvaluateRecordOfGoneNode(Node node, ResourceRecord record)
+    private bool CheckIfActiveOnGoneNode(Node node, ResourceRecord record)
     {
         var resource = state.Find(record.Id) ?? state.Find(StripInstanceNumber(record.Id));
         if (!state.Options.FencingEnabled) return false;
@@ -221,7 +221,8 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder instance
     {
         Invariant.That(instance.IsPrimitive);
         foreach (var each in GetInstancesSharingFailures(instance)) each.Scores[node.Index] = Score.MinusInfinity;
-        if (instance.EnclosingClone is { Clone.IsUnique: false } clone) clone.Scores[node.Index] = Score.MinusInfinity;
+        if (instance.EnclosingClone is { CloneSettings.IsUnique: false } clone)
+            clone.Scores[node.Index] = Score.MinusInfinity;
     }
 
     /// <summary>
@@ -229,7 +230,7 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder instance
     /// one.
     /// </summary>
     private static Instance[] GetInstancesSharingFailures(Instance instance) =>
-        (instance.EnclosingClone is { Clone.IsUnique: false } clone ? clone : instance).Primitives;
+        (instance.EnclosingClone is { CloneSettings.IsUnique: false } clone ? clone : instance).Primitives;
 
     /// <summary>Applies the <c>on-fail</c> response to a failure of the instance on the node.</summary>
     private void ApplyFailureResponse(Instance instance, Node node, FailureResponse response)
@@ -309,7 +310,7 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder instance
 
         Invariant.That(resource.Primitives.Length > 0);
         // Clone holds the settings of a resource that is itself a clone. EnclosingClone is the clone around a resource.
-        var clone = resource.Clone is null ? resource.EnclosingClone : resource;
+        var clone = resource.CloneSettings is null ? resource.EnclosingClone : resource;
         if (clone is not null) return MatchCloneInstance(clone, baseId, node, record);
         return (resource, new OperationReplay(state, resource, node, record));
     }
@@ -317,8 +318,8 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder instance
     private (Instance? Instance, OperationReplay Replay) MatchCloneInstance(
         Instance clone, string baseId, Node node, ResourceRecord record)
     {
-        Invariant.That(clone.Clone is not null);
-        if (clone.Clone.IsUnique)
+        Invariant.That(clone.CloneSettings is not null);
+        if (clone.CloneSettings.IsUnique)
         {
             var uniqueInstance =
                 clone.Primitives.FirstOrDefault(each => each.Id == record.Id) ?? instanceBuilder.AddOrphan(record);

@@ -168,9 +168,10 @@ internal sealed class OperationReplay
                 Role = Role.Stopped;
 
                 // A successful migration ends with a stop on its source, so its record must outlast this stop.
-                var departure = OutgoingMigration is { } migration && !HasFailed(migration) ? migration : null;
+                var successfulMigration =
+                    OutgoingMigration is { } migration && !HasFailed(migration) ? migration : null;
                 ClearFailure();
-                OutgoingMigration = departure;
+                OutgoingMigration = successfulMigration;
                 break;
             case "promote":
                 Role = Role.Promoted;

@@ -22,16 +22,16 @@ internal static class Operations
     }
 
     /// <summary>Returns an operation's <c>on-fail</c> policy; null if none is configured.</summary>
-    public static string? GetOnFailPolicy(ClusterState state, Instance instance, string task, long intervalMs)
+    public static string? GetOnFailPolicy(ClusterState state, Instance instance, string operationName, long intervalMs)
     {
         Invariant.That(instance.IsPrimitive);
-        var operation = Find(instance, task, intervalMs);
+        var operation = Find(instance, operationName, intervalMs);
         var policy = operation?.OnFail;
-        policy ??= EvaluateMetaAttributes(state, instance, operation, task, intervalMs)["on-fail"];
+        policy ??= EvaluateMetaAttributes(state, instance, operation, operationName, intervalMs)["on-fail"];
         if (policy is not null) return policy;
 
         // A quirk is a peculiarity of Pacemaker, which the scheduler imitates for input that comes from Pacemaker.
-        var inheritsPolicy = task == "demote" && state.HasQuirk(Quirk.DemotionInheritsOnFail);
+        var inheritsPolicy = operationName == "demote" && state.HasQuirk(Quirk.DemotionInheritsOnFail);
         return inheritsPolicy ? GetPromotedMonitorPolicy(instance) : null;
     }
 
@@ -44,7 +44,7 @@ internal static class Operations
         ?.OnFail;
 
     /// <summary>Returns the enabled operation with that name and interval; null if there is none.</summary>
-    public static OperationDefinition? Find(Instance instance, string task, long intervalMs)
+    public static OperationDefinition? Find(Instance instance, string operationName, long intervalMs)
     {
         Invariant.That(instance.IsPrimitive);
         // An orphan is not configured, and so has no operations. An example is a clone instance beyond clone-max.
@@ -52,20 +52,20 @@ internal static class Operations
         var operations = instance.Definition.Operations;
         for (var index = 0; index < operations.Count; index++)
             if (operations[index].IntervalMs == intervalMs && operations[index].Enabled
-                && operations[index].Name == task)
+                && operations[index].Name == operationName)
                 return operations[index];
         return null;
     }
 
     /// <summary>Returns an operation's meta attributes, combined with the operation defaults.</summary>
     public static Values EvaluateMetaAttributes(
-        ClusterState state, Instance instance, OperationDefinition? operation, string task, long intervalMs)
+        ClusterState state, Instance instance, OperationDefinition? operation, string operationName, long intervalMs)
     {
         Invariant.That(instance.IsPrimitive);
         var rules = state.Rules with
         {
             Resource = instance.Definition,
-            Operation = task,
+            Operation = operationName,
             OperationIntervalMs = intervalMs,
         };
         return rules.MergeBlocks(state.Input.OperationDefaults, rules.MergeBlocks(operation?.Meta ?? []));

@@ -107,11 +107,11 @@ internal static class AgentScopes
         if (!level.Devices.Any(device => device.IsHeuristic || device.ScopeSource == ScopeOrigin.MetaData)) return null;
         // A resource can do harm on a lost node if it may not run on all nodes at once, or if it is promotable. It is
         // unprotected if none of the level's fencing devices (all but the heuristics) cuts it off.
-        var switches = level.Switches;
+        var fencingDevices = level.FencingSwitches;
         var unprotectedResource = cluster.Resources.FirstOrDefault(resource =>
         {
             var canDoHarm = resource.MaxActive < cluster.AllNodes.Count || resource.IsPromotable;
-            return canDoHarm && !switches.Any(device => device.Covers(resource));
+            return canDoHarm && !fencingDevices.Any(device => device.Covers(resource));
         });
         return unprotectedResource is null
             ? null

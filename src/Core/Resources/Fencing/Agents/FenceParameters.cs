@@ -170,12 +170,13 @@ public sealed class FenceParameters(FencingDevice device)
 
     /// <summary>
     /// Whether <paramref name="actionName"/> is a non-standard action that the device uses in place of
-    /// <paramref name="action"/>. For example, <c>pcmk_off_action=cut</c> makes "cut" a custom action for "off".
+    /// <paramref name="standardAction"/>. For example, <c>pcmk_off_action=cut</c> makes "cut" a custom action for
+    /// "off".
     /// </summary>
-    private bool IsCustomAction(string actionName, string action) =>
+    private bool IsCustomAction(string actionName, string standardAction) =>
         !QueryActions.Concat(FencingActions).Concat(SwitchOnActions).Contains(Normalize(actionName))
         && device.Parameters
-            .Any(each => each.Key == $"pcmk_{action}_action" && Normalize(each.Value) == Normalize(actionName));
+            .Any(each => each.Key == $"pcmk_{standardAction}_action" && Normalize(each.Value) == Normalize(actionName));
 
     /// <summary>Whether the parameter makes an agent print a text and exit with success, without acting.</summary>
     private static bool IsHelpOrVersionOption(string name) => Normalize(name) is "help" or "version";

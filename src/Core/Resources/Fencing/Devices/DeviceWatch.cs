@@ -57,7 +57,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
     private readonly PlugRotation _rotation = new(self);
 
     // The results of all members' checks.
-    private DeviceHealthTable _table = new(configuration);
+    private DeviceHealthTable _healthTable = new(configuration);
     private long _lastCallId;
     private View? _view;
 
@@ -75,12 +75,12 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         Commands = [typeof(TestDevices)],
     };
 
-    public IReadOnlyList<DeviceHealth> Health => _table.Health;
+    public IReadOnlyList<DeviceHealth> Health => _healthTable.Health;
 
     public IEnumerable<string> Warnings => this.GetFindingTexts();
 
     IEnumerable<Finding> IFindingSource.Findings =>
-        _table.GetFindings(self).Concat(WeakLevelFindings).Concat(UnfencedResourceFindings);
+        _healthTable.GetFindings(self).Concat(WeakLevelFindings).Concat(UnfencedResourceFindings);
 
     private IEnumerable<Finding> WeakLevelFindings =>
         from level in configuration.LevelsOf(self)
@@ -115,7 +115,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
                 OnPlugCheckResponse(response, effects);
                 break;
             case DeviceSeen seen:
-                _table.RecordCheck(input.Now, input.From, seen.Device, seen.Problem, effects);
+                _healthTable.RecordCheck(input.Now, input.From, seen.Device, seen.Problem, effects);
                 break;
             case Reconfigured { Next: var next }:
                 OnReconfigured(next, effects);
@@ -158,7 +158,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         // it does that, and no further timer is needed.
         if (_hasCheckedAllDevices) effects.After(FirstCheckDelay, new RecheckDue());
         configuration = next;
-        _table = _table.CreateForConfiguration(next);
+        _healthTable = _healthTable.CreateForConfiguration(next);
         _hasCheckedAllDevices = false;
     }
 
@@ -181,7 +181,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         {
             var isGoneOrRestarted = !nextNodes.Contains(node) || next.LastLifeOf(node) != _view.LastLifeOf(node);
             if (isGoneOrRestarted)
-                _table.WithdrawProblems(PlugCheck.FormatOffPrefix(configuration.NameOf(node)), effects);
+                _healthTable.WithdrawProblems(PlugCheck.FormatOffPrefix(configuration.NameOf(node)), effects);
         }
     }
 
@@ -243,21 +243,21 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         // A test also queries the plugs of absent nodes. The client sees their problems, but they are not recorded,
         // because periodic checks skip absent nodes and so would never clear the warning.
         var isTest = check.Client is not null;
-        var lastingProblems = isTest ? problems.FindAll(each => PresentNodes.Contains(each.Target)) : problems;
-        _rotation.RecordFailedPlugs(check.Device, lastingProblems);
-        var problem = PlugCheck.SummarizeProblems(lastingProblems, check.QueriedNodes.Count(), configuration);
-        _table.RecordCheck(now, self, check.Device.Id, problem, effects);
+        var problemsToRecord = isTest ? problems.FindAll(each => PresentNodes.Contains(each.Target)) : problems;
+        _rotation.RecordFailedPlugs(check.Device, problemsToRecord);
+        var problemSummary = PlugCheck.SummarizeProblems(problemsToRecord, check.QueriedNodes.Count(), configuration);
+        _healthTable.RecordCheck(now, self, check.Device.Id, problemSummary, effects);
 
         // Share the result. A periodic check of only remote nodes concerns the coordinator alone.
         var coversOnlyRemoteNodes = check.QueriedNodes.All(configuration.RemoteNodes.Contains);
         var mustShareResult = isTest || !coversOnlyRemoteNodes;
         if (_view?.Level >= FeatureLevel.DeviceChecks && mustShareResult)
-            effects.Send(_view.Nodes - self, new DeviceSeen(check.Device.Id, problem));
+            effects.Send(_view.Nodes - self, new DeviceSeen(check.Device.Id, problemSummary));
         if (!isTest) return;
 
         // If another member checks this node's own plug, the client is answered when that member responds.
         var isDelegated = TryDelegateOwnPlugCheck(check, effects);
-        if (!isDelegated) AnswerTest(check, ownProblem: null, effects);
+        if (!isDelegated) AnswerTest(check, ownPlugProblem: null, effects);
     }
 
     /// <summary>Tests every plug of each device that can fence a node which is up.</summary>
@@ -328,14 +328,14 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
     }
 
     /// <summary>Sends the result of testing one device to the client.</summary>
-    /// <param name="ownProblem">The problem of this node's plug: empty if it has none, null if not checked.</param>
-    private void AnswerTest(PlugCheck test, string? ownProblem, Effects effects)
+    /// <param name="ownPlugProblem">The problem of this node's plug: empty if it has none, null if not checked.</param>
+    private void AnswerTest(PlugCheck test, string? ownPlugProblem, Effects effects)
     {
         Invariant.That(test.Client is not null);
         var queriedNodes = test.QueriedNodes.ToList();
         var problems = test.FindProblems(PresentNodes, configuration);
-        if (ownProblem is not null) queriedNodes.Add(self);
-        if (ownProblem is not (null or "")) problems.Add(new(self, ownProblem));
+        if (ownPlugProblem is not null) queriedNodes.Add(self);
+        if (ownPlugProblem is not (null or "")) problems.Add(new(self, ownPlugProblem));
         string[] names = [.. queriedNodes.Select(configuration.NameOf)];
         var problem = PlugCheck.SummarizeProblems(problems, queriedNodes.Count, configuration);
 

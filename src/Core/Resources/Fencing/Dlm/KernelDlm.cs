@@ -41,7 +41,7 @@ internal static class KernelDlm
             // A level is a set of devices that fence the node together. Any level may be the one that succeeds.
             var levels = cluster.LevelsOf(node);
             if (levels.Count == 0) yield return $"no device fences {cluster.NameOf(node)}; {remedy}";
-            foreach (var level in levels.Where(each => each.Switches.All(LeavesNodeRunning)))
+            foreach (var level in levels.Where(each => each.FencingSwitches.All(LeavesNodeRunning)))
                 yield return $"'{level.Id}' leaves {cluster.NameOf(node)} running; {remedy} in each level";
         }
     }

@@ -262,10 +262,11 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     {
         var recordAge = now - _recordRenewedAt;
         var wasFencedOverBadLinks = storage == StorageAccess.Cut && !_record.Peers.IsEmpty;
-        var wasSpared = _quorumDecision is { Quorate: true } && recordAge >= SuspicionTimeout;
+        var hasEscapedFencing = _quorumDecision is { Quorate: true } && recordAge >= SuspicionTimeout;
         if (!IsProbationPossible || recordAge >= FenceLoopWindow) _record = EmptyRecord;
         else if (wasFencedOverBadLinks) StartProbation(now, effects);
-        else if (wasSpared) _record = _record.Relapses == 0 ? EmptyRecord : _record with { Peers = NodeSet.Empty };
+        else if (hasEscapedFencing)
+            _record = _record.Relapses == 0 ? EmptyRecord : _record with { Peers = NodeSet.Empty };
     }
 
     /// <summary>
@@ -303,9 +304,9 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     /// </summary>
     private void EndProbationIfDue(Instant now, StorageAccess storage, Effects effects)
     {
-        var isBack = _quorumDecision is { Quorate: true } && storage == StorageAccess.Open;
+        var hasRejoined = _quorumDecision is { Quorate: true } && storage == StorageAccess.Open;
         var hasTimeLeft = now - _healthySince < RequiredHealthyTime && now - _recordRenewedAt < FenceLoopWindow;
-        if (IsProbationPossible && !isBack && hasTimeLeft) return;
+        if (IsProbationPossible && !hasRejoined && hasTimeLeft) return;
         _record = IsProbationPossible ? _record with { Peers = NodeSet.Empty, IsInForce = false } : EmptyRecord;
         _recordRenewedAt = now;
         _lostContacts = default;

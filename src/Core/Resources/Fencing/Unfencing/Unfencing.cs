@@ -17,7 +17,7 @@ namespace Ocf.Resources;
 /// failed. If the access is cut, the node:
 /// <list type="number">
 /// <item>waits until nothing here uses the storage;</item>
-/// <item>waits for quorum, at most for <c>JoinTimeout</c>;</item>
+/// <item>waits for quorum, at most for <c>QuorumWaitTimeout</c>;</item>
 /// <item>turns the device on, which restores the access;</item>
 /// <item>announces its restart, so that its peers do not fence it for disappearing;</item>
 /// <item>restarts as a new incarnation, which may use the storage.</item>
@@ -52,9 +52,9 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
     private static readonly TimeSpan CheckIntervalAfterJoin = TimeSpan.FromSeconds(3);
 
     /// <summary>How long after its timeout a fence call is still expected to take effect.</summary>
-    private static readonly TimeSpan MaxLateness = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan MaxFenceCallLateness = TimeSpan.FromMinutes(2);
 
-    private static readonly TimeSpan JoinTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan QuorumWaitTimeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan MinRestartDelay = TimeSpan.FromMilliseconds(200);
 
     private readonly NodeId _self;
@@ -69,7 +69,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
     private View? _view;
 
     // When the last view was installed in which this node may have joined or rejoined others; null before the first.
-    private Instant? _joinedAt;
+    private Instant? _lastPossibleJoinAt;
 
     private ClusterConfiguration _configuration;
 
@@ -185,7 +185,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
                 OnViewInstalled(input.Now, installed.View, effects);
                 break;
             case AgentUnfences unfences:
-                OnAgentUnfences(unfences, effects);
+                OnPeerReportedUnfencingAgent(unfences, effects);
                 break;
             case QuorumDecided decided:
                 OnQuorumDecided(decided, effects);
@@ -197,7 +197,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
                 RecheckDevices(effects);
                 break;
             case JoinOverdue:
-                OnJoinOverdue(effects);
+                OnQuorumWaitTimedOut(effects);
                 break;
             case Reconfigured changed:
                 OnReconfigured(changed.Next, effects);
@@ -214,7 +214,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
                 OnStorageUnused(effects);
                 break;
             case StorageRestart restart when _view is not null:
-                OnStorageRestart(input.From, restart, _view, effects);
+                OnPeerAnnouncedRestart(input.From, restart, _view, effects);
                 break;
             case RestartAwaited awaited when awaited.Incarnation == _view?.IncarnationOf(_self):
                 _acknowledgedBy += input.From;
@@ -255,19 +255,19 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
         return "it is let in again when all that used the storage here has stopped";
     }
 
-    private void OnAgentUnfences(AgentUnfences unfences, Effects effects)
+    private void OnPeerReportedUnfencingAgent(AgentUnfences unfences, Effects effects)
     {
         _agentsReportedByPeers.Add(unfences.Agent);
         RestartIfAgentNeedsUnfencing(effects);
     }
 
-    private void OnJoinOverdue(Effects effects)
+    private void OnQuorumWaitTimedOut(Effects effects)
     {
         _hasQuorumWaitTimedOut = true;
         UnfenceIfAllowed(effects);
     }
 
-    private void OnStorageRestart(NodeId from, StorageRestart restart, View view, Effects effects)
+    private void OnPeerAnnouncedRestart(NodeId from, StorageRestart restart, View view, Effects effects)
     {
         // Life is the incarnation that the peer is about to end. RestartAwaited acknowledges the announcement.
         _awaitedRestarts.OnAnnounced(from, restart.Life, view, effects);
@@ -288,7 +288,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
 
     private void OnViewInstalled(Instant now, View view, Effects effects)
     {
-        if (MayHaveJoined(view)) _joinedAt = now;
+        if (MayHaveJoined(view)) _lastPossibleJoinAt = now;
         foreach (var device in _configuration.Fencing)
             // At an older protocol level peers cannot announce their restarts, so those are inferred from the views.
             if (device.LeavesPower && _view is not null)
@@ -380,7 +380,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
     private void AwaitQuorum(Effects effects)
     {
         _hasQuorumWaitTimedOut = false;
-        effects.After(JoinTimeout, new JoinOverdue());
+        effects.After(QuorumWaitTimeout, new JoinOverdue());
         UnfenceIfAllowed(effects);
     }
 
@@ -403,7 +403,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
         {
             case (PowerAction.On, PowerOutcome.On):
                 // The unfencing has succeeded.
-                _restartDeadline = now + JoinTimeout;
+                _restartDeadline = now + QuorumWaitTimeout;
                 OnUnfenced(effects);
                 return;
             case (PowerAction.Check, PowerOutcome.Off) when previousAccess == StorageAccess.Open:
@@ -436,7 +436,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
     /// have no storage (scenario <c>a-node-that-is-fenced-after-it-has-rejoined-notices-that</c>).
     /// </summary>
     private TimeSpan GetCheckInterval(DeviceState deviceState, Instant now) =>
-        _joinedAt is { } joined && now - joined < deviceState.Device.Timeout + MaxLateness
+        _lastPossibleJoinAt is { } joined && now - joined < deviceState.Device.Timeout + MaxFenceCallLateness
             ? CheckIntervalAfterJoin
             : CheckInterval;
 
@@ -459,7 +459,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
     {
         _restartEvent = new StorageLifeOver("has its storage back");
         if (MayRestart) AnnounceAndRestart(_restartEvent, effects);
-        else effects.After(JoinTimeout, new RestartDue());
+        else effects.After(QuorumWaitTimeout, new RestartDue());
     }
 
     /// <summary>

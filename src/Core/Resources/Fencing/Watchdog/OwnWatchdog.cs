@@ -56,7 +56,7 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
         && (_lastArmedWatchdog.Terms, _lastArmedWatchdog.Disk) != (_configuredWatchdog.Terms, _configuredWatchdog.Disk);
 
     /// <summary>Whether this incarnation has opened the device, or has tried to.</summary>
-    public bool IsOpen { get; private set; }
+    public bool HasTriedToOpen { get; private set; }
 
     /// <summary>Whether the node is to be reset. The watchdog is then not fed any more.</summary>
     public bool IsResetting { get; private set; }
@@ -101,7 +101,7 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     {
         Invariant.That(device is not null);
         if (IsResetting) return;
-        var isInheritedAndUntouched = IsInherited && !IsOpen;
+        var isInheritedAndUntouched = IsInherited && !HasTriedToOpen;
         if (isInheritedAndUntouched)
         {
             // The device's timeout is how long the other nodes wait, and the watchdog fires within a quarter of it. But
@@ -124,7 +124,7 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
         // Do not stop a device that was never armed. A stop opens the device, which starts it, and a driver with
         // 'nowayout' cannot be stopped again, so it would reset the machine.
         // The action On stops the watchdog.
-        if (device is not null && (IsOpen || IsInherited)) CallDevice(PowerAction.On, effects);
+        if (device is not null && (HasTriedToOpen || IsInherited)) CallDevice(PowerAction.On, effects);
         StopPreviousWatchdog(effects);
     }
 
@@ -212,7 +212,7 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     private void CallDevice(PowerAction action, Effects effects)
     {
         Invariant.That(device is not null);
-        IsOpen = true;
+        HasTriedToOpen = true;
         _lastCallId--;
         _awaitedCallId = _lastCallId;
         effects.Ask(

@@ -94,7 +94,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
     // poison pill still runs.
     private bool _isRequestingLeases;
     private bool _holdsLease;
-    private bool _hasLeft;
+    private bool _hasLeftCluster;
 
     // The id of the last call to the poison-pill disk.
     private long _lastPillCallId;
@@ -168,10 +168,10 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
             case Started started:
                 OnStarted(started, effects);
                 break;
-            case Departing departing when !_hasLeft:
+            case Departing departing when !_hasLeftCluster:
                 OnDeparting(departing, effects);
                 break;
-            case DisarmDue when !_hasLeft:
+            case DisarmDue when !_hasLeftCluster:
                 _ownWatchdog.KeepStopped(effects);
                 break;
             case PowerReply reply when _ownWatchdog.IsKeptStopped:
@@ -180,7 +180,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
             // All remaining events concern only a node that has a watchdog.
             case Event when _watchdogConfiguration is null:
                 break;
-            case Event when _hasLeft:
+            case Event when _hasLeftCluster:
                 // Do not feed the watchdog again: that would rearm it, and reset a machine that has left.
                 break;
             case LeaseGranted granted
@@ -251,7 +251,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
 
     private void OnDeparting(Departing departing, Effects effects)
     {
-        _hasLeft = true;
+        _hasLeftCluster = true;
         // A node without a configured watchdog may detach even if no majority knows of the detach. The other nodes may
         // then still rely on a watchdog that an earlier incarnation armed, so that watchdog must keep running.
         var mustWatchdogKeepRunning = departing.KeepsWatchdog || (departing.Detaches && _watchdogConfiguration is null);
@@ -338,7 +338,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
         Invariant.That(decided.View.Contains(_self));
         _quorumDecision = decided;
         _viewQuorum = ViewQuorum.ForView(decided.View, _configuration);
-        if (!hasViewOrQuorumChanged || _hasLeft) return;
+        if (!hasViewOrQuorumChanged || _hasLeftCluster) return;
         if (_watchdogConfiguration is null)
         {
             // This node has no watchdog now. If an earlier incarnation left one running, stop it once no node can rely
@@ -361,7 +361,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
         if (!_ownWatchdog.IsInherited || IsKnownToLaterQuorums(decided))
         {
             _pillReader?.TrustDisk();
-            if (!_ownWatchdog.IsOpen) _ownWatchdog.Feed(effects);
+            if (!_ownWatchdog.HasTriedToOpen) _ownWatchdog.Feed(effects);
         }
 
         _isRequestingLeases = true;
@@ -390,7 +390,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
         _grantors = NodeSet.Empty;
         _isFedForRequest = false;
         // A grant for a request that was sent before the device was open could predate the watchdog's start.
-        _wasOpenAtRequest = _ownWatchdog.IsOpen;
+        _wasOpenAtRequest = _ownWatchdog.HasTriedToOpen;
         effects.After(WatchdogTimes.Of(_watchdogConfiguration).Period, new LeaseDue(_requestNumber));
         if (_pillReader is not null) ReadPillSlot(_pillReader, effects);
         SendRequest(effects);

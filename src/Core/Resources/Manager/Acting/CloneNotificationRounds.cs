@@ -170,7 +170,7 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
 
     /// <summary>Whether the resource's steps wait for an action outside the schedule, such as a notification.</summary>
     private static bool IsActionDelayed(int resource, Plan plan) =>
-        plan.Scheduled?.WaitsForUnscheduledAction(resource) == true;
+        plan.Executor?.WaitsForUnscheduledAction(resource) == true;
 
     /// <summary>
     /// Whether the action is a promotion that must wait for the planned start of another instance. There are two
@@ -226,7 +226,7 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
         round.NodesToNotify = GetRecipients(resource, round);
         return round;
 
-        NodeSet GetPendingNodes(AgentAction step) => plan.Scheduled?.GetNodesAwaiting(step, resource) ?? NodeSet.Empty;
+        NodeSet GetPendingNodes(AgentAction step) => plan.Executor?.GetNodesAwaiting(step, resource) ?? NodeSet.Empty;
     }
 
     /// <summary>

@@ -138,10 +138,10 @@ internal sealed class PendingActionTracker
         if (_pending[slot] is not { Progress: Progress.Ordered } pending) return false;
         Invariant.That(pending.Copies > 0);
         Invariant.That(pending.Action == request.Action);
-        var remainingCopies = pending.Copies - 1;
-        _pending[slot] = pending with { Copies = remainingCopies };
-        var mayAnotherCopyHaveLeft = remainingCopies > 0;
-        if (mayAnotherCopyHaveLeft) return false;
+        var remainingSends = pending.Copies - 1;
+        _pending[slot] = pending with { Copies = remainingSends };
+        var mayHaveReachedNode = remainingSends > 0;
+        if (mayHaveReachedNode) return false;
         RemoveAction(slot);
         return true;
     }

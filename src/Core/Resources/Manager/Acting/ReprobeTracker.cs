@@ -68,10 +68,10 @@ internal sealed class ReprobeTracker(ManagerView view)
         RecordUnmanaged(state);
         // A maintenance has ended if some recorded node is missing from the nodes that are under maintenance now.
         var hasMaintenanceEnded = !state.Maintenance.Contains(RecordedMaintenanceNodes);
-        var isManagedAgain = hasMaintenanceEnded
+        var needsProbes = hasMaintenanceEnded
             || view.Configuration.Groups.Any(each => _unmanagedGroups.Contains(each.Id) && state.IsManaged(each));
         _stateOfCurrentRound = state;
-        _awaitedMembers = isManagedAgain ? view.Members : NodeSet.Empty;
+        _awaitedMembers = needsProbes ? view.Members : NodeSet.Empty;
         _round++;
         SendRequests(effects);
     }

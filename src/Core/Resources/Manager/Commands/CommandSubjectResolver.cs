@@ -33,10 +33,10 @@ internal static class CommandSubjectResolver
     {
         if (cluster.InstancesOf(id) is [var first, ..])
             return $"'{id}' has several instances; name one, such as '{first.Id}'";
-        var index = cluster.FindGroupWith(id);
+        var groupIndex = cluster.FindGroupWith(id);
         var expected = kind.Subject == OperatorSubject.Resource ? "resource" : "resource or group";
-        if (index < 0) return $"there is no {expected} '{id}'";
-        var group = cluster.Groups[index];
+        if (groupIndex < 0) return $"there is no {expected} '{id}'";
+        var group = cluster.Groups[groupIndex];
         return kind.Subject == OperatorSubject.Resource
             ? $"'{kind.Word}' takes no group; name a member, such as '{group.Members[0].Id}'"
             : $"'{kind.Word}' takes no member of a group; name the group '{group.Id}'";

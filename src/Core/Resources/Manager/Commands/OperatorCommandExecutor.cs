@@ -67,7 +67,7 @@ internal sealed class OperatorCommandExecutor(
     /// Whether this node is leaving and has stopped everything, so that the other node of a two-node cluster may
     /// already consider it off.
     /// </summary>
-    private bool MayCountAsOff => reports.Leaving.Contains(view.Self) && view.Configuration.Resources
+    private bool MayPeerConsiderSelfOff => reports.Leaving.Contains(view.Self) && view.Configuration.Resources
         .All(each => reports.Table.In(each.Index, ResourceState.Stopped).Contains(view.Self));
 
     /// <summary>
@@ -91,26 +91,26 @@ internal sealed class OperatorCommandExecutor(
         // A command can be a repetition in two ways:
         // - Its node has resent it, with the same id.
         // - Its client has submitted it again, with a new id but the same key.
-        var isNew = request.Id > _acceptedUpTo[from.Index];
+        var hasNewId = request.Id > _acceptedUpTo[from.Index];
         var original = request.Once == "" ? null : _unconfirmed.Find(each => each.IdempotencyKey == request.Once);
         var hasKnownKey = original is not null || decisions.HasAcceptedKey(request.Once);
         // The operator state evicts old keys. If this key may have been evicted, executing the command might run it
         // twice. Answer instead that its outcome is unknown.
         if (!hasKnownKey && decisions.State.MayHaveLostKeyOf(request))
         {
-            if (isNew) _acceptedUpTo[from.Index] = request.Id;
+            if (hasNewId) _acceptedUpTo[from.Index] = request.Id;
             effects.Send(from, new OperatorRequestDone(view.Id, request.Id, KeyForgottenMessage));
             return true;
         }
 
-        var shouldExecute = isNew && !hasKnownKey;
+        var shouldExecute = hasNewId && !hasKnownKey;
         // A command with a key must wait until this node knows all earlier keys, or it might run twice.
-        if (shouldExecute && request.Once != "" && !decisions.TryEnsureAllKeysKnown(MayCountAsOff, effects))
+        if (shouldExecute && request.Once != "" && !decisions.TryEnsureAllKeysKnown(MayPeerConsiderSelfOff, effects))
             return false;
         // The operator state has a size limit. The sender found room for this command, but others have used it since.
         if (shouldExecute && !decisions.State.HasRoomFor(request.Action, request.Node, request.Subject, request.Until))
             return false;
-        if (isNew) _acceptedUpTo[from.Index] = request.Id;
+        if (hasNewId) _acceptedUpTo[from.Index] = request.Id;
 
         // A move that is refused, or is already in effect, is not executed. Its outcome is sent reliably, so the
         // outcome arrives before the confirmation that a resent copy of the request would get.
@@ -120,7 +120,7 @@ internal sealed class OperatorCommandExecutor(
             return true;
         }
 
-        changesState = Execute(from, request, shouldExecute, original, effects);
+        changesState = ExecuteAndQueue(from, request, shouldExecute, original, effects);
         return true;
     }
 
@@ -129,7 +129,7 @@ internal sealed class OperatorCommandExecutor(
     /// <paramref name="original"/> is an unconfirmed command with the same key, or null.
     /// </summary>
     /// <returns>Whether the command has changed the operator state.</returns>
-    private bool Execute(
+    private bool ExecuteAndQueue(
         NodeId from, OperatorRequest request, bool shouldExecute, UnconfirmedCommand? original, Effects effects)
     {
         var isDecision = OperatorActionKind.Of(request.Action).Change is not null;

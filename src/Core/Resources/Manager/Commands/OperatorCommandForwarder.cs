@@ -269,7 +269,7 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
             return;
         }
 
-        if (!view.IsQuorate) return;
+        if (!view.MayAct) return;
         if (!waiting.IsConfirmed) ForwardUnconfirmed(waiting, effects);
         else if (waiting is { IsCheckedMove: true, Command: var move })
             effects.Send(view.Coordinator, new MoveOutcomeWanted(

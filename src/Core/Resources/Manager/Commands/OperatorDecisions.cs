@@ -7,7 +7,7 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// This node's copy of the operators' decisions, such as standby, moves, bans and maintenance. They are stored in the
-/// replicated state (<see cref="DecisionLog"/>), and only the coordinator changes them.
+/// replicated state (<see cref="OperatorStateLog"/>), and only the coordinator changes them.
 /// </summary>
 /// <remarks>
 /// A decision travels as follows:
@@ -25,7 +25,7 @@ namespace Ocf.Resources;
 internal sealed class OperatorDecisions
 {
     private readonly ManagerView _view;
-    private readonly DecisionLog _log;
+    private readonly OperatorStateLog _log;
     private readonly OperatorStateAckTracker _acknowledgements;
 
     // The idempotency keys of the restarts and similar commands that this node has executed. They are kept outside the
@@ -42,7 +42,7 @@ internal sealed class OperatorDecisions
     private bool _hasDecidedInThisView;
 
     // The last report to the executor (which runs the agents) about unmanaged groups and maintenance.
-    private CareChanged _managementState;
+    private CareChanged _lastManagementReport;
 
     // The tables by group index that RebuildGroupTables derives from the state.
     private bool[] _shouldRun = [];
@@ -54,10 +54,10 @@ internal sealed class OperatorDecisions
     public OperatorDecisions(ManagerView view)
     {
         _view = view;
-        _log = new DecisionLog(view);
+        _log = new OperatorStateLog(view);
         _acknowledgements = new OperatorStateAckTracker(view);
         RebuildGroupTables();
-        _managementState = new CareChanged([.. _isManaged], view.Configuration.Properties.MaintenanceMode);
+        _lastManagementReport = new CareChanged([.. _isManaged], view.Configuration.Properties.MaintenanceMode);
     }
 
     public OperatorState State { get; private set; } = OperatorState.Initial;
@@ -79,7 +79,7 @@ internal sealed class OperatorDecisions
     public IReadOnlyList<bool> IsManaged => _isManaged;
 
     /// <summary>Whether this node is under maintenance, so that nothing is started, stopped or monitored.</summary>
-    public bool IsUnderMaintenance => _managementState.IsUnderMaintenance;
+    public bool IsUnderMaintenance => _lastManagementReport.IsUnderMaintenance;
 
     /// <summary>By group: the node to which an operator moved it, if one did.</summary>
     public IReadOnlyList<NodeId?> PreferredNodes => _preferredNodes;
@@ -428,12 +428,13 @@ internal sealed class OperatorDecisions
             _view.Configuration.Properties.MaintenanceMode || State.Maintenance.Contains(_view.Self);
         // Report only changes. The executor waits until the write that caused an event is durable, so a needless event
         // would delay every move (scenario a-move-waits-for-the-disk-of-the-coordinator-only).
-        var isUnchanged = isUnderMaintenance == _managementState.IsUnderMaintenance
-            && _isManaged.SequenceEqual(_managementState.IsManaged)
-            && State.Maintenance == _managementState.Maintenance;
+        var isUnchanged = isUnderMaintenance == _lastManagementReport.IsUnderMaintenance
+            && _isManaged.SequenceEqual(_lastManagementReport.IsManaged)
+            && State.Maintenance == _lastManagementReport.Maintenance;
         if (isUnchanged && !isForced) return;
-        _managementState = new CareChanged([.. _isManaged], isUnderMaintenance) { Maintenance = State.Maintenance };
-        effects.Raise(_managementState);
+        _lastManagementReport =
+            new CareChanged([.. _isManaged], isUnderMaintenance) { Maintenance = State.Maintenance };
+        effects.Raise(_lastManagementReport);
     }
 
     /// <summary>Rebuilds the tables by group index from the state.</summary>

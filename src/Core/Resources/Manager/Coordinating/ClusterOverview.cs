@@ -54,7 +54,7 @@ internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
     {
         get
         {
-            if (!view.IsQuorate || !HasAllReports) return null;
+            if (!view.MayAct || !HasAllReports) return null;
             var situation = coordinator.BuildSituation(Reports);
             return situation.IsStale ? situation : situation with { StateFreshness = StateFreshness.Current };
         }
@@ -133,7 +133,7 @@ internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
         Invariant.That(view.Configuration.Groups[group.Index] == group);
         if (view.IsCoordinator) return coordinator.Plan.Obstacles[group.Index];
         // A head that is not the coordinator has no quorum.
-        if (view.IsHead || !view.IsQuorate) return Obstacle.Of(ObstacleKind.NoQuorum);
+        if (view.IsHead || !view.MayAct) return Obstacle.Of(ObstacleKind.NoQuorum);
         return HasAllReports ? Plan.Obstacles[group.Index] : Obstacle.Of(ObstacleKind.NotCoordinator);
     }
 
@@ -189,7 +189,7 @@ internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
         var situation = coordinator.BuildSituation(Reports);
         var limits =
             view.IsCoordinator ? coordinator.Actions.Limits : _limits ??= ActionLimits.FromSituation(situation);
-        foreach (var action in Plan.Scheduled?.GetDueActions(group) ?? [])
+        foreach (var action in Plan.Executor?.GetDueActions(group) ?? [])
         {
             var isInProgress = situation.UnderWay(action.Resource, action.Node) is not null;
             if (isInProgress || limits.FindReachedLimit(action, notification: null) is not { } limit) continue;

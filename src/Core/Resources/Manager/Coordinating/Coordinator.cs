@@ -37,7 +37,7 @@ internal sealed class Coordinator
     private readonly ResendTimer _resendTimer;
     private LostNodeTracker _lostNodes;
     private PlacementAttributes _attributes;
-    private FencingChanged _fencing = new(ViewId.None, NodeSet.Empty, NodeSet.Empty);
+    private FencingChanged _fencingState = new(ViewId.None, NodeSet.Empty, NodeSet.Empty);
 
     // The members that the last plan wanted fenced.
     private NodeSet _membersToFence;
@@ -73,7 +73,8 @@ internal sealed class Coordinator
         Tickets = new TicketUseReporter(view, this);
         DepartureGrants.MayEndQuorum = Tickets.TryReleaseTickets;
         Moves = new OpenMoveTracker(view, decisions, this);
-        Requests = new OperatorCommandExecutor(view, Reports, decisions, ReplicateOperatorState, Moves.CheckNewMove);
+        OperatorCommands =
+            new OperatorCommandExecutor(view, Reports, decisions, ReplicateOperatorState, Moves.CheckNewMove);
         _lastTargets = new LastTargets(Configuration.Groups.Count);
         Plan = new Plan(Configuration.Groups.Count);
         Plan.Block(Obstacle.Of(ObstacleKind.NotCoordinator));
@@ -115,10 +116,10 @@ internal sealed class Coordinator
     public DepartureGrants DepartureGrants { get; }
 
     /// <summary>The nodes whose daemons have ended and left their resources running.</summary>
-    public NodeSet DetachedNodes => _fencing.Detached.Nodes & Configuration.AllNodes;
+    public NodeSet DetachedNodes => _fencingState.Detached.Nodes & Configuration.AllNodes;
 
     /// <summary>Accepts operators' commands, and confirms them once they are durable.</summary>
-    public OperatorCommandExecutor Requests { get; }
+    public OperatorCommandExecutor OperatorCommands { get; }
 
     /// <summary>Follows the accepted move commands until they are settled.</summary>
     public OpenMoveTracker Moves { get; }
@@ -149,14 +150,14 @@ internal sealed class Coordinator
 
     /// <summary>Whether everything that can run does, and no action is in progress.</summary>
     public bool IsStable => _view.IsCoordinator && Reports.AreComplete && Actions.Count == 0 && NodesToFence.IsEmpty
-        && !_isPlanOutdated && Plan.IsSettled && !_awaitsOrphans && !DepartureGrants.Locked.IsInProgress
+        && !_isPlanOutdated && Plan.IsSettled && !_awaitsOrphans && !DepartureGrants.LockedNodeEvictor.IsInProgress
         && !Reprobes.IsInProgress;
 
     /// <summary>Whether the replicated state is current enough to plan with.</summary>
     private StateFreshness ReplicatedStateFreshness => StateCatchUp.GetFreshness(_attributes.Tickets.AreKnown);
 
     /// <summary>What fencing has proved about the nodes outside the view, such as which are off.</summary>
-    private Standings Standings => _view.AbsentNodes.Current;
+    private Standings AbsentNodeStates => _view.AbsentNodes.Current;
 
     private ClusterConfiguration Configuration => _view.Configuration;
 
@@ -168,7 +169,7 @@ internal sealed class Coordinator
         var unsettledOrder = _view.IsCoordinator ? _previousOrder : null;
         _previousOrder = unsettledOrder?.WithConfiguration(Configuration) ?? new PreviousOrder(previous, Configuration);
         RequestAllReportsAgain(previous, effects);
-        Requests.DropCommandsForDeleted();
+        OperatorCommands.DropCommandsForDeleted();
         Reprobes.OnReconfigured();
         Confinement.OnReconfigured(previous, effects);
         DateRules.OnReconfigured(changed, effects);
@@ -214,7 +215,7 @@ internal sealed class Coordinator
         CloneNotifications.OnViewBegun(view);
         DepartureGrants.Reset();
         DepartureGrants.Returning.OnView(view, effects);
-        Requests.Clear();
+        OperatorCommands.Clear();
         Confinement.BeginView();
         Confinement.SendReport(effects);
         SendReport(effects);
@@ -226,9 +227,9 @@ internal sealed class Coordinator
     public void OnFencingChanged(Instant now, FencingChanged changed, Effects effects)
     {
         Invariant.That(!changed.KnownOff.Contains(_view.Self));
-        Invariant.That(changed.View.CompareTo(_fencing.View) >= 0);
-        _fencing = changed;
-        FencingGrace.OnFencingStateChanged(now, Standings, effects);
+        Invariant.That(changed.View.CompareTo(_fencingState.View) >= 0);
+        _fencingState = changed;
+        FencingGrace.OnFencingStateChanged(now, AbsentNodeStates, effects);
         InvalidatePlan();
     }
 
@@ -254,25 +255,25 @@ internal sealed class Coordinator
         var isLastPart = Reports.RecordPart(from, report);
         if (!isLastPart) return;
         if (Reports.AreComplete && !wasComplete) ReplicateOperatorState(effects);
-        Requests.ConfirmDurable(effects);
+        OperatorCommands.ConfirmDurable(effects);
         InvalidatePlan();
     }
 
     public void OnResourceReport(NodeId from, ResourceReport report, Effects effects)
     {
         if (!_view.IsReportToThisHead(from, report.View)) return;
-        Requests.OnReport(from, report);
+        OperatorCommands.OnReport(from, report);
         if (!Reports.HasAllResourcesOf(from)) return;
         if (Configuration.FindResource(report.Resource) is not (>= 0 and var resource)) return;
         var before = Reports.Table[from, resource];
         RecordStatus(from, resource, report.Status, report.Refused);
         Invariant.That(Reports.Table.In(resource, report.Status.State).Contains(from));
         // If the status is the expected progress of the plan, continue with that plan. Otherwise make a new one.
-        var hasAdvanced = !report.Refused && Plan.Scheduled?.TryAdvance(resource, from, before, report.Status) == true;
+        var hasAdvanced = !report.Refused && Plan.Executor?.TryAdvance(resource, from, before, report.Status) == true;
         if (hasAdvanced) SendNextActions(effects);
         else InvalidatePlan();
         Invariant.That(Actions.Count == 0 || _resendTimer.IsArmed); // Otherwise a lost request would never be resent.
-        Requests.ConfirmDurable(effects);
+        OperatorCommands.ConfirmDurable(effects);
     }
 
     public void OnMemberReport(NodeId from, MemberReport report, Effects effects)
@@ -287,7 +288,7 @@ internal sealed class Coordinator
     }
 
     /// <summary>Repeats every request that is still unanswered, because messages may be lost.</summary>
-    public void OnAskAgainDue(AskAgainDue due, Effects effects)
+    public void OnResendTimer(AskAgainDue due, Effects effects)
     {
         if (_resendTimer.OnDue(due) is not { } view) return;
         Invariant.That(view.Nodes.Contains(Reports.Reported));
@@ -298,7 +299,7 @@ internal sealed class Coordinator
         // The next plan then repeats the stops of orphans that have not been answered.
         Reports.Orphans.ForgetSentStops();
         // Replan, unless a long schedule is making progress. Replanning it at every timer would cost quadratic time.
-        var isScheduleAdvancing = Actions.Count != 0 && Plan.Scheduled?.ConsumeProgress() == true;
+        var isScheduleAdvancing = Actions.Count != 0 && Plan.Executor?.ConsumeLongScheduleProgress() == true;
         if (!isScheduleAdvancing) InvalidatePlan();
         if (Actions.Count > 0 || !Reports.AreComplete || !_decisions.LaggingMembers.IsEmpty) _resendTimer.Arm(effects);
     }
@@ -310,20 +311,20 @@ internal sealed class Coordinator
         // lock. The sender gets no confirmation and repeats the request, which is then accepted.
         var isFresh = _view.IsReportToThisHead(from, request.View) && !_decisions.HasAcceptedKey(request.Once);
         if (isFresh && Locks.TryReleaseFor(request, effects)) return;
-        if (!Requests.TryAccept(from, request, effects, out var changesState)) return;
+        if (!OperatorCommands.TryAccept(from, request, effects, out var changesState)) return;
         Invariant.That(_view.IsCoordinator && Reports.AreComplete);
         if (changesState) ReplicateOperatorState(effects);
-        Requests.ConfirmDurable(effects);
+        OperatorCommands.ConfirmDurable(effects);
         // If a write to the log is pending, OnLogged replans once the decision is on disk.
         if (!_decisions.IsBeingLogged) InvalidatePlan();
     }
 
     /// <summary>Called when a change of the operator state has been written to the replicated log.</summary>
-    public void OnLogged(DecisionsLogged logged, Effects effects)
+    public void OnDecisionsLogged(DecisionsLogged logged, Effects effects)
     {
         _decisions.OnLogged(logged, effects);
         if (Reports.AreComplete) ReplicateOperatorState(effects);
-        Requests.ConfirmDurable(effects);
+        OperatorCommands.ConfirmDurable(effects);
         if (!_decisions.IsBeingLogged) InvalidatePlan();
     }
 
@@ -335,11 +336,11 @@ internal sealed class Coordinator
     }
 
     /// <summary>Handles a member's request to be notified once the cluster is stable.</summary>
-    public void OnSettledWanted(NodeId from, ClusterSettledWanted wanted, Effects effects)
+    public void OnSettledRequest(NodeId from, ClusterSettledWanted wanted, Effects effects)
     {
         if (!_view.IsReportToThisHead(from, wanted.View)) return;
-        Requests.OnSettledWanted(from);
-        if (IsStable) Requests.ReportSettled(effects);
+        OperatorCommands.OnSettledWanted(from);
+        if (IsStable) OperatorCommands.ReportSettled(effects);
     }
 
     /// <summary>
@@ -358,9 +359,9 @@ internal sealed class Coordinator
 
     public void OnReplicatedStateChanged(Event @event)
     {
-        var before = (ReplicatedStateFreshness, StateCatchUp.CatchingUp);
+        var before = (ReplicatedStateFreshness, StateCatchUp.MembersCatchingUp);
         StateCatchUp.Apply(@event);
-        if ((ReplicatedStateFreshness, StateCatchUp.CatchingUp) != before) InvalidatePlan();
+        if ((ReplicatedStateFreshness, StateCatchUp.MembersCatchingUp) != before) InvalidatePlan();
     }
 
     /// <summary>Marks the plan as outdated, because one of its inputs has changed.</summary>
@@ -379,7 +380,7 @@ internal sealed class Coordinator
         Tickets.ScheduleSurvey(effects);
         // AbsentNodes.IsReported means that fencing has reported on the nodes outside the current view.
         if (_view.LastQuorumDecision is { Quorate: true } && _view.AbsentNodes.IsReported)
-            _knownOffWithQuorum = Standings.Off;
+            _knownOffWithQuorum = AbsentNodeStates.Off;
 
         // Only the coordinator plans. Any other node withdraws the fencing that it requested as coordinator.
         if (!_view.IsCoordinator || _view.Current is not { } view)
@@ -405,7 +406,7 @@ internal sealed class Coordinator
         // elsewhere. If the member does not know yet that it was fenced ("unaware"), its report is ignored. If the
         // member only may have been fenced ("suspected"), its instances are marked as failed, so that the instances
         // that replaced them keep running.
-        var (unaware, suspected) = _fencing.Members;
+        var (unaware, suspected) = _fencingState.Members;
         for (var i = 0; i < Configuration.Resources.Count; i++) Reports.Table.FailFencedCopies(i, suspected);
 
         var situation = BuildSituation(Reports) with { Reported = Reports.Reported - unaware };
@@ -414,7 +415,7 @@ internal sealed class Coordinator
         // Remember only the members. A lost node that comes back is first asked what it runs, instead of being fenced.
         _membersToFence = Plan.Fence & view.Nodes;
         if (Plan.Fence != NodesToFence) RequestFencing(Plan.Fence, situation, effects);
-        Locks.Update(situation, Standings.Fenced, effects);
+        Locks.Update(situation, AbsentNodeStates.Fenced, effects);
         SendNextActions(effects);
     }
 
@@ -439,11 +440,11 @@ internal sealed class Coordinator
         DepartureGrants.Advance(effects);
         if (!IsStable) return;
         _previousOrder = null;
-        Requests.ReportSettled(effects);
+        OperatorCommands.ReportSettled(effects);
     }
 
     /// <summary>Whether the resource is being stopped or demoted.</summary>
-    private bool IsStoppingOrDemoting(int resource) => Plan.Scheduled?.IsStoppingOrDemoting(resource) == true;
+    private bool IsStoppingOrDemoting(int resource) => Plan.Executor?.IsStoppingOrDemoting(resource) == true;
 
     /// <summary>
     /// Requests the due actions for orphans, and removes the steps that wait for them from the plan. Returns true if
@@ -451,7 +452,7 @@ internal sealed class Coordinator
     /// </summary>
     private bool TrySettleOrphans(Effects effects)
     {
-        if (Plan.Scheduled is null) return false;
+        if (Plan.Executor is null) return false;
         // When a node's maintenance has ended, BuildSituation still lists the node as in maintenance until the probes
         // have begun. Use the operator's actual setting here, so that steps which must wait for an orphan on that node
         // are held back at once. The orphans themselves are stopped only after the probes.
@@ -478,12 +479,12 @@ internal sealed class Coordinator
     public Situation BuildSituation(MemberReports reports) => new(Configuration, reports.Table)
     {
         Members = _view.Members,
-        Quorate = _view.IsQuorate, Quorum = _view.Quorum,
+        Quorate = _view.MayAct, Quorum = _view.QuorumForecast,
         Reported = reports.Reported,
         KnownOff = GetTrustedKnownOff(reports) & Configuration.AllNodes,
-        Detached = _fencing.Detached,
+        Detached = _fencingState.Detached,
         // The nodes that resources avoid if they can: often fenced, degraded, short of disk space, or lagging.
-        Unsteady = _fencing.Unsteady | (DegradedNodes?.Nodes ?? NodeSet.Empty) | Disks.Avoided | LaggingNodes,
+        Unsteady = _fencingState.Unsteady | (DegradedNodes?.Nodes ?? NodeSet.Empty) | Disks.Avoided | LaggingNodes,
         Seen = reports.Seen, SeenBeforeRestart = reports.Remembered,
         Missed = FencingGrace.GraceExpired, Flapping = FencingGrace.Flapping, Rejoining = FencingGrace.Rejoining,
         DeadtimeOver = FencingGrace.IsDeadtimeOver, IsRegrouping = FencingGrace.IsRegrouping,
@@ -507,7 +508,7 @@ internal sealed class Coordinator
         Tickets = _attributes.Tickets.All, PendingTickets = _attributes.Tickets.Pending,
         AreTicketsKnown = _attributes.Tickets.AreKnown,
         LacksAttributes = _view.Current is { Level: < FeatureLevel.ReplicatedState },
-        StateFreshness = ReplicatedStateFreshness, CatchingUp = StateCatchUp.CatchingUp,
+        StateFreshness = ReplicatedStateFreshness, CatchingUp = StateCatchUp.MembersCatchingUp,
         Date = DateRules.Date,
         Locks = Locks.All,
         Orphans = reports.Orphans.All,
@@ -522,15 +523,15 @@ internal sealed class Coordinator
     /// </summary>
     private NodeSet GetTrustedKnownOff(MemberReports reports)
     {
-        var actsWithoutVotes = _view is { IsQuorate: true, LastQuorumDecision.Quorate: false };
-        return actsWithoutVotes ? Standings.Off & (reports.Seen | _knownOffWithQuorum) : Standings.Off;
+        var actsWithoutVotes = _view is { MayAct: true, LastQuorumDecision.Quorate: false };
+        return actsWithoutVotes ? AbsentNodeStates.Off & (reports.Seen | _knownOffWithQuorum) : AbsentNodeStates.Off;
     }
 
     /// <summary>
     /// Builds this node's report about itself for the coordinator of a view. Its resources are reported separately.
     /// </summary>
     public MemberReport BuildMemberReport(ViewId view) => new(
-        view, Reports.Seen, Departure.IsLeaving, _decisions.State, Departure.IsDetaching, Departure.IsDetached,
+        view, Reports.Seen, Departure.IsLeaving, _decisions.State, Departure.IsDetaching, Departure.IsReadyToDetach,
         _view.Current is { Level: >= FeatureLevel.RememberedNodes } ? RememberedNodes.Nodes : NodeSet.Empty,
         Departure.ClusterStopView == view);
 

@@ -33,7 +33,7 @@ internal static class PeerFindings
         "see 'ocf node liveness' for its links, disk and processor");
 
     public static IEnumerable<Finding> Collect(
-        ManagerView view, Coordinator coordinator, OperatorState decisions, ClusterOverview overview)
+        ManagerView view, Coordinator coordinator, OperatorState operatorState, ClusterOverview overview)
     {
         var cluster = view.Configuration;
         // Orphans whose stop has failed come first, so that the limit does not hide them.
@@ -43,7 +43,7 @@ internal static class PeerFindings
             .. CreateFindings(LeavesHeldBack, coordinator.DepartureGrants.AwaitedNodes),
             .. CreateFindings(PeerDetached, coordinator.DetachedNodes),
             .. CreateFindings(PeerMayLackStorage, FindPeersWithUnverifiedStorage(view, overview)),
-            .. CreateFindings(PeerLocked, decisions.Locked & cluster.AllNodes),
+            .. CreateFindings(PeerLocked, operatorState.Locked & cluster.AllNodes),
             .. CreateFindings(PeerDegraded, coordinator.DegradedNodes?.Nodes ?? NodeSet.Empty),
             .. orphans.Select(orphan => orphan.ToFinding(cluster)),
         ];

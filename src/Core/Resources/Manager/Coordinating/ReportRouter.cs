@@ -47,7 +47,7 @@ internal sealed class ReportRouter(
                 coordinator.Reports.OnRevoked(input.From, revoked);
                 break;
             case AskAgainDue due:
-                coordinator.OnAskAgainDue(due, effects);
+                coordinator.OnResendTimer(due, effects);
                 break;
             // Each of these guards handles its event, and returns whether the plan is affected.
             case ProbesBegun begun when coordinator.Reprobes.OnProbesBegun(input.From, begun):
@@ -94,7 +94,7 @@ internal sealed class ReportRouter(
     private void SendWitnessClaimants(NodeId to, Effects effects)
     {
         if (view is not { IsHead: true, Current.Level: >= FeatureLevel.SharedClaimants }) return;
-        if (view is not { Quorum.MembersReachingWitness: { } nodes }) return;
+        if (view is not { QuorumForecast.MembersReachingWitness: { } nodes }) return;
         if (view.Configuration.Quorum.Witness is not null) effects.Send(to, new WitnessClaimants(view.Id, nodes));
     }
 

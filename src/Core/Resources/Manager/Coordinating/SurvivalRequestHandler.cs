@@ -40,7 +40,7 @@ internal sealed class SurvivalRequestHandler(ManagerView view)
     private string? UnavailableReason => view switch
     {
         { Current: null } => "this node is not a member yet",
-        { IsQuorate: false } => "this partition has no quorum",
+        { MayAct: false } => "this partition has no quorum",
         { Current.Level: < FeatureLevel.Survival } => "not all nodes have been upgraded",
         _ => null,
     };

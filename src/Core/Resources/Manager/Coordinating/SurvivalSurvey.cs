@@ -32,9 +32,10 @@ internal sealed class SurvivalSurvey(
     private bool _isTimerSet;
 
     /// <summary>The survey's current inputs; null unless the cluster is stable.</summary>
-    private SurveyInputs? CurrentInputs => coordinator is { IsStable: true, Plan.Scheduled: { } plan }
+    private SurveyInputs? CurrentInputs => coordinator is { IsStable: true, Plan.Executor: { } plan }
         ? new SurveyInputs(
-            view.Id, view.Quorum, plan.Schedule, decisions.State, coordinator.Confinement.Nodes, readiness.Version,
+            view.Id, view.QuorumForecast, plan.Schedule, decisions.State, coordinator.Confinement.Nodes,
+            readiness.Version,
             coordinator.PromotionScores.Electable, DoubtfulMembers)
         : null;
 

@@ -8,7 +8,7 @@ namespace Ocf.Resources;
 /// lease). One such evaluation is a "survey", and its result goes to the component that leases the tickets. This class
 /// also makes that component release the tickets before the site shuts down.
 /// </summary>
-internal sealed class TicketUseReporter(ManagerView view, Coordinator coordinator)
+internal sealed class TicketUseReporter(ManagerView managerView, Coordinator coordinator)
 {
     /// <summary>
     /// The failed attempts per member after which a ticket counts as failing. Without a <c>migration-threshold</c> the
@@ -31,26 +31,26 @@ internal sealed class TicketUseReporter(ManagerView view, Coordinator coordinato
     private ViewId _releaseFinishedIn;
     private bool _isTimerSet;
 
-    private IEnumerable<string> TicketIds => view.Configuration.ArbitratedTickets.Select(each => each.Id);
+    private IEnumerable<string> TicketIds => managerView.Configuration.ArbitratedTickets.Select(each => each.Id);
 
     /// <summary>Schedules a survey. It costs several plans, so the changes within a short time share one.</summary>
     public void ScheduleSurvey(Effects effects)
     {
-        if (view.Configuration.ArbitratedTickets.Count == 0) return;
+        if (managerView.Configuration.ArbitratedTickets.Count == 0) return;
         // An empty list means "no result". Report that at the first call, and while this node is not the coordinator.
-        if (_lastReported is null || !view.IsCoordinator) ReportIfChanged(uses: [], effects);
-        if (_isTimerSet || !view.IsCoordinator) return;
+        if (_lastReported is null || !managerView.IsCoordinator) ReportIfChanged(uses: [], effects);
+        if (_isTimerSet || !managerView.IsCoordinator) return;
         _isTimerSet = true;
-        var delay = TimeSpan.FromMilliseconds(BaseDelayMilliseconds + view.Configuration.Resources.Count);
+        var delay = TimeSpan.FromMilliseconds(BaseDelayMilliseconds + managerView.Configuration.Resources.Count);
         effects.After(delay, new TicketSurveyDue());
     }
 
     public void RunSurvey(Effects effects)
     {
         _isTimerSet = false;
-        // Plan.Scheduled is null while quorum, the members' resource reports or the replicated state are missing.
+        // Plan.Executor is null while quorum, the members' resource reports or the replicated state are missing.
         var canEvaluate =
-            view.IsCoordinator && coordinator.Reports.AreComplete && coordinator.Plan.Scheduled is not null;
+            managerView.IsCoordinator && coordinator.Reports.AreComplete && coordinator.Plan.Executor is not null;
         ReportIfChanged(canEvaluate ? [.. TicketIds.Select(EvaluateTicket)] : [], effects);
     }
 
@@ -60,13 +60,14 @@ internal sealed class TicketUseReporter(ManagerView view, Coordinator coordinato
     /// </summary>
     public bool TryReleaseTickets(Effects effects)
     {
-        if (view.Configuration.ArbitratedTickets.Count == 0 || _releaseFinishedIn == view.Id) return true;
+        if (managerView.Configuration.ArbitratedTickets.Count == 0 || _releaseFinishedIn == managerView.Id) return true;
         // Wait if the release is already under way, or until all members have reported the state of their resources.
-        if (_releaseStartedIn == view.Id || !coordinator.Reports.AreComplete) return false;
-        _releaseStartedIn = view.Id;
+        if (_releaseStartedIn == managerView.Id || !coordinator.Reports.AreComplete) return false;
+        _releaseStartedIn = managerView.Id;
         // Release only the tickets whose resources all stop when the quorum ends. Another site must not get a ticket
         // while one of its resources is still active here.
-        effects.Raise(new SiteClosing(view.Id, [.. TicketIds.Where(each => CreateForecast(each).StopsWithoutQuorum)]));
+        effects.Raise(
+            new SiteClosing(managerView.Id, [.. TicketIds.Where(each => CreateForecast(each).StopsWithoutQuorum)]));
         return false;
     }
 
@@ -88,7 +89,7 @@ internal sealed class TicketUseReporter(ManagerView view, Coordinator coordinato
         var newAttempts = failCountSum > previous.Sum ? 1 : 0;
         // A sum of zero means that there are no failures, for example after a cleanup, so the count starts again.
         var attempts = failCountSum == 0 ? 0 : previous.Attempts + newAttempts;
-        var maxAttempts = AttemptsPerMember * view.Members.Count;
+        var maxAttempts = AttemptsPerMember * managerView.Members.Count;
         var use = forecast.Evaluate(keepsFailing: attempts > maxAttempts);
         // Once all of the ticket's resources run, the earlier failed attempts no longer count.
         _failures[ticket] = (failCountSum, use.IsServing ? 0 : attempts);

@@ -50,12 +50,12 @@ internal sealed class ConfigurationDryRun(
         });
         var settled = currentRun.After.Table;
         // 2. Stop what depends on the deleted resources. This also marks those stops as done in the settled table.
-        var userStops = StopUsersOfDeleted(currentRun.After);
+        var dependentStops = StopDependentsOfDeleted(currentRun.After);
         // 3. Convert the settled state to the next configuration, and let the cluster settle again.
         var nextSituation =
             BuildNextSituation(ConvertTable(settled, toStop)) with { Orphans = currentRun.After.Orphans };
         var nextRun = DryRun.SimulateSituation(nextSituation, KeepsQuorum());
-        PlannedAction[] stops = [.. currentRun.Actions, .. userStops, .. GetStopsOfDeleted(settled)];
+        PlannedAction[] stops = [.. currentRun.Actions, .. dependentStops, .. GetStopsOfDeleted(settled)];
         return new ForeseenChange(stops, nextRun.Actions) { Run = nextRun };
 
         // A resource that stands alone forms a group with the same id. So an id in toStop disables a group only if no
@@ -82,35 +82,36 @@ internal sealed class ConfigurationDryRun(
     /// Returns the stops and demotions of the resources that depend on deleted ones
     /// (<see cref="OrphanRules.GetRolesToStopFirst"/>), and marks them as done in the situation's table.
     /// </summary>
-    private List<PlannedAction> StopUsersOfDeleted(Situation settled)
+    private List<PlannedAction> StopDependentsOfDeleted(Situation settled)
     {
         // This scratch table is a copy. Only the final loop changes the table of the settled situation.
-        var table = PlanSimulator.CompletePendingActions(settled);
+        var scratchTable = PlanSimulator.CompletePendingActions(settled);
         // Find the dependents: the resources that stay configured, and need a deleted resource that the cluster will
         // stop. One with IsPromoted needs that resource only for its promoted role, so it is demoted and not stopped.
-        var users = DeletedResources
-            .Where(resource => GetManagedNodes(resource).Overlaps(table.RunningOn(resource.Index)))
+        var dependents = DeletedResources
+            .Where(resource => GetManagedNodes(resource).Overlaps(scratchTable.RunningOn(resource.Index)))
             .SelectMany(resource => Dependencies.ForResource(resource, _current).FindUsers(_current))
-            .Where(user => next.FindResource(_current.Resources[user.Resource].Id) >= 0).ToList();
-        if (users.Count == 0) return [];
+            .Where(dependent => next.FindResource(_current.Resources[dependent.Resource].Id) >= 0).ToList();
+        if (dependents.Count == 0) return [];
         // Mark each dependent for recovery in the scratch table, so that the planner yields the steps in order.
         // Demotions are marked first, so that a stop of the same instance overwrites the mark.
-        foreach (var (resource, isPromoted) in users.OrderByDescending(user => user.IsPromoted))
+        foreach (var (resource, isPromoted) in dependents.OrderByDescending(dependent => dependent.IsPromoted))
         {
-            var hosts = isPromoted ? table.In(resource, ResourceState.Promoted) : table.RunningOn(resource);
+            var hosts =
+                isPromoted ? scratchTable.In(resource, ResourceState.Promoted) : scratchTable.RunningOn(resource);
             foreach (var node in hosts)
             {
                 // Demands is the required recovery. A demotion also needs a fail count, because only a failure makes
                 // the planner demote a resource without stopping it.
-                var status = table[node, resource];
+                var status = scratchTable[node, resource];
                 var marked = isPromoted
                     ? status with { Demands = OnFail.Demote, FailCount = Math.Max(status.FailCount, 1) }
                     : status with { Demands = OnFail.Restart };
-                table.Set(node, resource, marked);
+                scratchTable.Set(node, resource, marked);
             }
         }
 
-        var stopsAndDemotions = DryRun.SimulateSituation(settled with { Table = table }).Actions
+        var stopsAndDemotions = DryRun.SimulateSituation(settled with { Table = scratchTable }).Actions
             .FindAll(step => step.Action is AgentAction.Stop or AgentAction.Demote);
         foreach (var (resource, node, action) in stopsAndDemotions)
             settled.Table

@@ -48,7 +48,7 @@ internal sealed record DatabaseCommandResult(
 /// </para>
 /// </remarks>
 internal sealed class DatabaseCommandValidator(
-    Situation situation, OperatorState decisions, DatabaseCopies copies, DatabaseOrder order)
+    Situation situation, OperatorState operatorState, DatabaseCopies copies, DatabaseOrder command)
 {
     /// <summary>The topic of a <see cref="Consequence"/> that concerns the loss of data.</summary>
     private const string DataTopic = "data";
@@ -73,33 +73,33 @@ internal sealed class DatabaseCommandValidator(
     /// The node that the command names, or null. An empty name is not looked up, because it would match an unused node
     /// number.
     /// </summary>
-    private NodeId? RequestedNode => order.Node == "" ? null : situation.Configuration.FindNode(order.Node);
+    private NodeId? RequestedNode => command.Node == "" ? null : situation.Configuration.FindNode(command.Node);
 
     /// <summary>Checks the command, and returns its refusal, or its consequences and the record to commit.</summary>
     public DatabaseCommandResult Validate()
     {
         if (situation.StateFreshness != StateFreshness.Current)
             return RefuseWithStatusHint("the replicated state is not current");
-        var onlyReportsOutcome = order.Reported != 0;
+        var onlyReportsOutcome = command.Reported != 0;
         if (onlyReportsOutcome) return MarkRestoreReported();
-        if (order.Goal is not { } requested) return PlanCancel();
+        if (command.Goal is not { } requested) return PlanCancel();
 
         // A repeated command begins nothing new: repeating a finished restore would discard the commits since then.
-        if (Record.Procedure?.Id == order.Id)
+        if (Record.Procedure?.Id == command.Id)
             return new(Next: null, [HarmlessStep($"go on with the {copies.Procedure?.Name}")]);
-        if (order.Node != "" && !(RequestedNode is { } requestedNode && copies.RunningNodes.Contains(requestedNode)))
-            return RefuseWithStatusHint($"no copy runs on '{order.Node}'");
+        if (command.Node != "" && !(RequestedNode is { } requestedNode && copies.RunningNodes.Contains(requestedNode)))
+            return RefuseWithStatusHint($"no copy runs on '{command.Node}'");
 
         // An open procedure blocks another one, unless data is "stranded", which an undo must be able to repair. Data
         // is stranded if an upgrade has set the new version's parameters, but has ended without creating new data.
         if (Record.Procedure is { IsOpen: true, IsCheckOnly: false } openProcedure && copies.StrandedDataPlace is null)
         {
-            if (IsSameGoal(requested, openProcedure.Goal) && !order.IsCheckOnly)
+            if (IsSameGoal(requested, openProcedure.Goal) && !command.IsCheckOnly)
                 return ContinueProcedure(openProcedure);
             // A procedure that only waits for its standbys may be replaced, and an upgrade may be replaced by its undo.
             var isReplaceable = openProcedure.Stage == DatabaseStage.Following
                 || (requested.Task == DatabaseTask.Undo && IsUndoable(openProcedure));
-            if (!isReplaceable || order.IsCheckOnly)
+            if (!isReplaceable || command.IsCheckOnly)
                 return RefuseWithStatusHint($"its {copies.Procedure?.Name} is under way");
         }
 
@@ -120,10 +120,10 @@ internal sealed class DatabaseCommandValidator(
     private static bool IsSameGoal(DatabaseGoal requested, DatabaseGoal openProcedure) =>
         requested.Task == openProcedure.Task
         && requested.Time == openProcedure.Time && requested.Target == openProcedure.Target
-        && (requested.Place is not { } place || MergePlaces(place, openProcedure.Place) == openProcedure.Place);
+        && (requested.Place is not { } place || FillEmptyPaths(place, openProcedure.Place) == openProcedure.Place);
 
     /// <summary>Returns the given version and paths, with each empty path replaced by that of the fallback.</summary>
-    private static ServerPlace MergePlaces(ServerPlace requested, ServerPlace? fallback) => new(
+    private static ServerPlace FillEmptyPaths(ServerPlace requested, ServerPlace? fallback) => new(
         requested.Version, ValueOrFallback(requested.Programs, fallback?.Programs),
         ValueOrFallback(requested.Data, fallback?.Data),
         ValueOrFallback(requested.Config, fallback?.Config), ValueOrFallback(requested.Wal, fallback?.Wal));
@@ -163,7 +163,7 @@ internal sealed class DatabaseCommandValidator(
     {
         var hasFailed = openProcedure.Failure != "";
         var nextRecord =
-            hasFailed ? Record with { Procedure = openProcedure with { Id = order.Id, Failure = "" } } : null;
+            hasFailed ? Record with { Procedure = openProcedure with { Id = command.Id, Failure = "" } } : null;
         return new(nextRecord, [HarmlessStep($"go on with the {copies.Procedure?.Name}")]);
     }
 
@@ -176,7 +176,7 @@ internal sealed class DatabaseCommandValidator(
     {
         // Watch is None once a client has reported the outcome, Detached for --no-wait, and Waiting otherwise. The end
         // was missed if the first command was interrupted while waiting, or did not wait and this command does.
-        var hasMissedEnd = (restore.Watch, order.Watch)
+        var hasMissedEnd = (restore.Watch, command.Watch)
             is (CommandWatch.Waiting, not CommandWatch.None) or (CommandWatch.Detached, CommandWatch.Waiting);
         var hasData = copies.State.Reports.Any(each => copies.State.HasCopy(each.Name));
         return hasMissedEnd && hasData && IsSameGoal(requested, restore.Goal);
@@ -188,11 +188,11 @@ internal sealed class DatabaseCommandValidator(
     private DatabaseCommandResult FollowFinishedRestore(FinishedRestore restored)
     {
         var repeated =
-            restored.Procedure with { Id = order.Id, Stage = DatabaseStage.Following, Nodes = copies.RunningNodes };
-        var age = FormatDuration(order.Date - repeated.Began);
+            restored.Procedure with { Id = command.Id, Stage = DatabaseStage.Following, Nodes = copies.RunningNodes };
+        var age = FormatDuration(command.Date - repeated.Began);
         var nextRecord = Record with { Procedure = repeated, Restored = restored with { Procedure = repeated } };
         return new(
-            order.IsCheckOnly ? null : nextRecord,
+            command.IsCheckOnly ? null : nextRecord,
             [HarmlessStep(
                 $"follow the restore that was ordered {age} ago and has its data, and restore nothing again")]);
     }
@@ -204,7 +204,7 @@ internal sealed class DatabaseCommandValidator(
     private DatabaseCommandResult MarkRestoreReported()
     {
         if (Record.Restored is not { Procedure.Watch: not CommandWatch.None } restored
-            || restored.Procedure.Id != order.Reported)
+            || restored.Procedure.Id != command.Reported)
             return new(Next: null, Consequences: []);
         var unwatched = restored.Procedure with { Watch = CommandWatch.None };
         return new(Record with { Restored = restored with { Procedure = unwatched } }, Consequences: []);
@@ -223,7 +223,7 @@ internal sealed class DatabaseCommandValidator(
         if (openProcedure.Stage == DatabaseStage.Following)
             return new(Record.WithStage(DatabaseStage.Done),
                 [HarmlessStep("stop waiting for the standbys, and undo nothing")]);
-        if (openProcedure.Stage != DatabaseStage.Checking && NeedsUndo(openProcedure))
+        if (openProcedure.Stage != DatabaseStage.Checking && IsTooLateToCancel(openProcedure))
             return DatabaseCommandResult.Refused(
                 $"the database would be left without a primary; run 'ocf database undo-upgrade {copies.Id}'");
         var cancelled = openProcedure with { Stage = DatabaseStage.Failed, Failure = DatabaseProcedure.Cancelled };
@@ -236,7 +236,7 @@ internal sealed class DatabaseCommandValidator(
     /// Whether the procedure has gone too far to be cancelled, so that only <c>undo-upgrade</c> can make the parameters
     /// and the data match again.
     /// </summary>
-    private bool NeedsUndo(DatabaseProcedure openProcedure) => openProcedure.Goal switch
+    private bool IsTooLateToCancel(DatabaseProcedure openProcedure) => openProcedure.Goal switch
     {
         // Too late if the upgrade already prevents the election of a primary, or has set the new version's parameters.
         { Task: DatabaseTask.Upgrade, Place: { } place } =>
@@ -252,9 +252,10 @@ internal sealed class DatabaseCommandValidator(
     private DatabaseCommandResult PlanRestart(DatabaseGoal goal)
     {
         if (Primary is not { } primary) return RefuseWithStatusHint("it has no primary");
-        if (WhyNotStreaming(copies.RunningNodes - primary) is { } why)
+        if (DescribeNonStreamingCopy(copies.RunningNodes - primary) is { } why)
             return RefuseWithStatusHint($"{why}; 'ocf resource restart {copies.Id}' restarts all copies at once");
-        var switchoverValidator = new SwitchoverValidator(situation, decisions, OperatorAction.Switchover, copies.Id);
+        var switchoverValidator =
+            new SwitchoverValidator(situation, operatorState, OperatorAction.Switchover, copies.Id);
         // LowersLimits means that the restart reduces a PostgreSQL limit, such as max_connections. A standby can lower
         // a limit only after its primary has, so the primary must restart in place, without a switchover.
         var lowersLimits = copies.GetReportedCopy(primary).Facts is { LowersLimits: true };
@@ -271,7 +272,7 @@ internal sealed class DatabaseCommandValidator(
 
         var standbySteps =
             (copies.RunningNodes - primary).Select(node => HarmlessStep($"restart the standby on {NameOf(node)}"));
-        return BeginProcedure(new(order.Id, goal, DatabaseStage.Checking, nextPrimary, copies.RunningNodes),
+        return BeginProcedure(new(command.Id, goal, DatabaseStage.Checking, nextPrimary, copies.RunningNodes),
         [
             .. standbySteps.Take(MaxStandbysListed),
             HarmlessStep(nextPrimary == primary
@@ -290,7 +291,7 @@ internal sealed class DatabaseCommandValidator(
             return DatabaseCommandResult.Refused(
                 $"it has no backups; set '{DatabaseSettings.StanzaKey}' or '{DatabaseSettings.BackupKey}'");
         var isPointInTime = goal is { Target: null, Time: not DatabaseGoal.Latest };
-        if (isPointInTime && goal.Time > order.Date)
+        if (isPointInTime && goal.Time > command.Date)
             return DatabaseCommandResult.Refused($"{goal.FormatRestoreTarget()} is in the future; check the time zone");
 
         // A restore of all WAL is meant to lose no commit, so no absent copy may be ahead of the available WAL.
@@ -307,7 +308,7 @@ internal sealed class DatabaseCommandValidator(
         else if (isPointInTime)
             lossDescription =
                 $"lose all commits after {goal.FormatRestoreTarget()}, which is "
-                + $"{FormatDuration(order.Date - goal.Time)} ago";
+                + $"{FormatDuration(command.Date - goal.Time)} ago";
         else lossDescription = $"lose all commits after {goal.FormatRestoreTarget()}";
         return BeginRestore(goal, RequestedNode, lossDescription);
     }
@@ -323,9 +324,9 @@ internal sealed class DatabaseCommandValidator(
         if (last.FormerEnd.Timeline == 0)
             return DatabaseCommandResult.Refused("no copy had data before the last restore");
         // Prefer the node of the last restore. Another node recreates the same data from a backup.
-        var isUsable = copies.RunningNodes.Contains(last.Node) && WhyCannotRestore(last.Node) is null;
+        var isUsable = copies.RunningNodes.Contains(last.Node) && FindRestoreRefusal(last.Node) is null;
         var node = RequestedNode ?? (isUsable ? last.Node : null);
-        var age = FormatDuration(order.Date - last.Began);
+        var age = FormatDuration(command.Date - last.Began);
         return BeginRestore(
             goal, node,
             $"lose all commits since the restore that was ordered {age} ago, and the rows of unlogged tables");
@@ -341,9 +342,10 @@ internal sealed class DatabaseCommandValidator(
         // Among copies with equal WAL, the last primary wins.
         var node = chosenNode ?? Primary ?? copies.RunningNodes.Select(each => each)
             .MaxBy(each => (GetWalPosition(each).Rank, each == Record.Primary?.Node));
-        if (WhyCannotRestore(node) is { } why) return DatabaseCommandResult.Refused(why);
+        if (FindRestoreRefusal(node) is { } why) return DatabaseCommandResult.Refused(why);
         var procedure = new DatabaseProcedure(
-            order.Id, goal, DatabaseStage.Checking, node, copies.RunningNodes, NodeSet.Of(node), Watch: order.Watch);
+            command.Id, goal, DatabaseStage.Checking, node, copies.RunningNodes, NodeSet.Of(node),
+            Watch: command.Watch);
         var history = KnownWal.ForRestore(copies.State, procedure, copies.Nodes);
         // The timeline to replay: the one on which the known WAL ends or, if that is unknown (zero), the record's.
         var timeline = history.End.Timeline == 0 ? Record.Timeline : history.End.Timeline;
@@ -359,8 +361,8 @@ internal sealed class DatabaseCommandValidator(
     /// <summary>
     /// Returns why the node cannot restore, or null. It becomes the primary, so the checks of a switchover apply.
     /// </summary>
-    private string? WhyCannotRestore(NodeId node) => Primary is { } primary && node != primary
-        ? new SwitchoverValidator(situation, decisions, OperatorAction.Switchover, copies.Id).WhyRefused(node)
+    private string? FindRestoreRefusal(NodeId node) => Primary is { } primary && node != primary
+        ? new SwitchoverValidator(situation, operatorState, OperatorAction.Switchover, copies.Id).WhyRefused(node)
         : null;
 
     private WalPosition GetWalPosition(NodeId node) =>
@@ -378,7 +380,7 @@ internal sealed class DatabaseCommandValidator(
         if (requestedPlace.Version < oldPlace.Version)
             return DatabaseCommandResult.Refused(
                 $"it runs version {oldPlace.Version}, and only 'undo-upgrade' leads back");
-        var newPlace = MergePlaces(requestedPlace, oldPlace);
+        var newPlace = FillEmptyPaths(requestedPlace, oldPlace);
         // Both versions may share the configuration directory, but no other path. Each parameter has the form
         // "key=value", and an empty value is no path.
         var sharedParameters =
@@ -389,9 +391,9 @@ internal sealed class DatabaseCommandValidator(
         // The standbys are the other nodes whose copy reports a running server, or runs as a resource.
         var standbyNodes =
             (copies.Nodes - primary).Where(copies.State.IsServerRunning) | (copies.RunningNodes - primary);
-        if (WhyNotStreaming(standbyNodes) is { } why) return RefuseWithStatusHint(why);
+        if (DescribeNonStreamingCopy(standbyNodes) is { } why) return RefuseWithStatusHint(why);
         var procedure = new DatabaseProcedure(
-            order.Id, requested with { Place = newPlace }, DatabaseStage.Checking, primary, copies.RunningNodes,
+            command.Id, requested with { Place = newPlace }, DatabaseStage.Checking, primary, copies.RunningNodes,
             copies.RunningNodes,
             From: oldPlace);
         return BeginProcedure(
@@ -448,7 +450,7 @@ internal sealed class DatabaseCommandValidator(
     }
 
     private DatabaseProcedure CreateUndoProcedure(ServerPlace place, NodeId primary) =>
-        new(order.Id, new(DatabaseTask.Undo, Place: place), DatabaseStage.Checking, primary, copies.RunningNodes);
+        new(command.Id, new(DatabaseTask.Undo, Place: place), DatabaseStage.Checking, primary, copies.RunningNodes);
 
     private static Consequence DescribeRestart(ServerPlace place) =>
         HarmlessStep($"restart all copies with the data and the parameters of version {place.Version}");
@@ -457,8 +459,8 @@ internal sealed class DatabaseCommandValidator(
     private DatabaseCommandResult BeginProcedure(DatabaseProcedure procedure, Consequence[] consequences)
     {
         // Unchecked holds the nodes whose copies must pass a check before the procedure goes on.
-        if (order.IsCheckOnly && procedure.Unchecked.IsEmpty) return new(Next: null, consequences);
-        var begun = procedure with { IsCheckOnly = order.IsCheckOnly, Began = order.Date };
+        if (command.IsCheckOnly && procedure.Unchecked.IsEmpty) return new(Next: null, consequences);
+        var begun = procedure with { IsCheckOnly = command.IsCheckOnly, Began = command.Date };
         return new(ProcedureRules.AdvanceIfAllChecked(Record, begun), consequences);
     }
 
@@ -481,7 +483,7 @@ internal sealed class DatabaseCommandValidator(
         ? [new Consequence(DataTopic, $"lose {DatabaseCopyFormatter.FormatSlots(slots)}", IsHarmful: true)]
         : [];
 
-    private string? WhyNotStreaming(NodeSet nodes) => nodes.Select(copies.SummarizeCopy)
+    private string? DescribeNonStreamingCopy(NodeSet nodes) => nodes.Select(copies.SummarizeCopy)
         .Where(copy => copy.Phase != CopyPhase.Streaming)
         .Select(copy => $"the copy on {copy.Node} does not stream: it is {copy.Activity}").FirstOrDefault();
 

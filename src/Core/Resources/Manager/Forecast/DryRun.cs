@@ -19,7 +19,7 @@ internal sealed class DryRun : IForecastLog
     private readonly Forecast _forecast;
 
     // False if the simulation has no quorum from the start, whichever members remain.
-    private readonly bool _isQuorate;
+    private readonly bool _startsWithQuorum;
 
     // The instances that are still active on the nodes that detach in this simulation.
     private readonly List<(int Resource, NodeId Node)> _leftRunning = [];
@@ -32,7 +32,7 @@ internal sealed class DryRun : IForecastLog
     {
         Invariant.That(before.Quorate && before.Reported.Contains(before.Members));
         Before = before;
-        _isQuorate = isQuorate;
+        _startsWithQuorum = isQuorate;
         _leaving = before.Leaving;
         var startSituation = CompletePendingActions(afterCommand);
         TurnReloadsIntoRestarts(startSituation);
@@ -93,23 +93,24 @@ internal sealed class DryRun : IForecastLog
     /// The groups or resources that the command is about; one empty id for a command about a node.
     /// </param>
     public static DryRun SimulateCommand(
-        Situation situation, OperatorState decisions, OperatorAction action, NodeId node,
+        Situation situation, OperatorState operatorState, OperatorAction action, NodeId node,
         IReadOnlyList<string> subjects)
     {
         var kind = OperatorActionKind.Of(action);
         var next = CompletePendingActions(situation);
         // The planner counts the nodes that are being removed from the cluster as in standby, and they must stay so.
         // Find them by subtracting decisions.Emptied, the nodes that an operator has put in standby or locked.
-        var draining = situation.Standby - decisions.Emptied;
+        var nodesBeingRemoved = situation.Standby - operatorState.Emptied;
         foreach (var subject in subjects)
         {
             // Change is null for a command that is not stored in the operator state, such as a restart.
-            decisions = kind.Change?.Invoke(decisions, node, subject) ?? decisions;
+            operatorState = kind.Change?.Invoke(operatorState, node, subject) ?? operatorState;
             next = PlanSimulator.ApplyResourceCommand(kind, subject, next);
         }
 
         var afterCommand =
-            PlanSimulator.ApplyDecisions(decisions, next) with { Standby = decisions.Emptied | draining };
+            PlanSimulator.ApplyDecisions(operatorState, next) with { Standby =
+                operatorState.Emptied | nodesBeingRemoved };
         var run = new DryRun(situation, afterCommand);
         if (action == OperatorAction.Leave) run.SimulateLeave(node);
         // A reload changes no state, so no plan contains it. Add its steps here.
@@ -224,7 +225,7 @@ internal sealed class DryRun : IForecastLog
     private bool HasQuorum(NodeSet members)
     {
         var departedMembers = (Before.Members & Cluster.MemberNodes) - members;
-        if (!_isQuorate) return false;
+        if (!_startsWithQuorum) return false;
         if (departedMembers.IsEmpty) return true;
         var haveAllLeftCleanly = _leaving.Contains(departedMembers);
         return haveAllLeftCleanly
@@ -293,7 +294,7 @@ internal sealed class DryRun : IForecastLog
     private void SimulateStopsWithoutQuorum()
     {
         var drained = After.Leaving.Where(node => !GetActiveGroups(node).Any());
-        if (drained.IsEmpty || _isQuorate) return;
+        if (drained.IsEmpty || _startsWithQuorum) return;
         Add(PreviewStep.StopNode, drained);
         _forecast.SimulateLoss(drained);
     }

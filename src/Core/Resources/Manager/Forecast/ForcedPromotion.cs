@@ -43,7 +43,7 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
     }
 
     /// <summary>The copies that can be forced, the newest first. Copies of another database come last.</summary>
-    public IEnumerable<NodeId> Candidates => copies.RunningNodes.Select(node => node).Where(HasData)
+    public IEnumerable<NodeId> Candidates => copies.RunningNodes.Select(node => node).Where(IsForcible)
         .OrderBy(node => State.Record.IsForeign(copies.GetReportedCopy(node)))
         .ThenByDescending(node => copies.GetReportedCopy(node).Position.Rank);
 
@@ -59,12 +59,12 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
             if (!State.Record.IsElecting) return null;
 
             // A copy that is being promoted, and has an upstream, is fetching the WAL that it lacks from that node.
-            var fetching = copies.PromotingNodes.Where(node => copies.GetReportedCopy(node).Upstream is not null);
-            var answered = copies.RunningNodes.Where(State.HasAnswered) | fetching;
-            if ((FindMissingNodes(answered) & copies.RunningNodes) is { IsEmpty: false } unansweredNodes)
+            var fetchingNodes = copies.PromotingNodes.Where(node => copies.GetReportedCopy(node).Upstream is not null);
+            var answeredNodes = copies.RunningNodes.Where(State.HasAnswered) | fetchingNodes;
+            if ((FindMissingNodes(answeredNodes) & copies.RunningNodes) is { IsEmpty: false } unansweredNodes)
                 return $"the election waits for an answer from {FormatNodes(unansweredNodes)}";
-            if (!fetching.IsEmpty)
-                return $"the election waits for {FormatNodes(fetching)} to fetch WAL from another copy";
+            if (!fetchingNodes.IsEmpty)
+                return $"the election waits for {FormatNodes(fetchingNodes)} to fetch WAL from another copy";
 
             // Finally, the election waits if all possible successors still replay WAL. The successors are the copies
             // that are being promoted or, before any is, those that could be.
@@ -103,21 +103,23 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
 
         // System is PostgreSQL's system identifier, which differs between unrelated databases, and is zero if unknown.
         // The peers are the copies that hold some database: complete ones, and incomplete ones whose database is known.
-        var peers = State.Reports
+        var databaseReports = State.Reports
             .Where(report => report.Copy is { Data: CopyData.Whole } or { IsIncomplete: true, System: not 0 }).ToList();
         // Before the first election the cluster has no database of its own, so any disagreement among peers counts.
         var isOtherDatabase = State.Record.IsForeign(candidate)
-            || (State.Record.Primary is null && peers.Exists(report => report.Copy.System != candidate.System));
+            || (State.Record.Primary is null
+                && databaseReports.Exists(report => report.Copy.System != candidate.System));
         if (isOtherDatabase)
             return $"go on with the database {candidate.System} of {name}, and give up all data of any other";
 
-        peers.RemoveAll(report => report.Copy.System != candidate.System);
+        databaseReports.RemoveAll(report => report.Copy.System != candidate.System);
         // Find the copy with the most WAL, against which the loss is measured. A candidate that was promoted by hand
         // has the highest timeline, but lacks what the real primary has written since. Such a candidate is compared
         // only with the copies on timelines that the cluster has assigned.
         var wasPromotedByHand = State.Record.Primary is not null && candidate.Position.Timeline > State.Record.Timeline;
         var newestReport =
-            peers.Where(report => !wasPromotedByHand || report.Copy.Position.Timeline <= State.Record.Timeline)
+            databaseReports.Where(
+                report => !wasPromotedByHand || report.Copy.Position.Timeline <= State.Record.Timeline)
                 .MaxBy(report => report.Copy.Position.Rank) ?? new CopyReport(node, Election: 0, candidate);
         var newestPosition = newestReport.Copy.Position;
         var unfetchedText = $"that {name} cannot fetch from a running copy";
@@ -131,7 +133,7 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
         // Before its promotion, the candidate fetches WAL from the running copies whose history continues its own (the
         // sources). That saves the newest copy's WAL up to keptLsn, the furthest position that a source has of it.
         // Reports lag behind their copies, so the amount that is lost beyond keptLsn is a lower bound.
-        var sources = peers.Where(report => copies.RunningNodes.Contains(report.Node) && report.Copy.IsSource)
+        var sources = databaseReports.Where(report => copies.RunningNodes.Contains(report.Node) && report.Copy.IsSource)
             .Where(report => FindCommonWalEnd(candidate, report.Copy) == candidate.Position);
         var keptLsn = sources.Max(report => FindCommonWalEnd(report.Copy, newestReport.Copy)?.Lsn) ?? fork.Lsn;
         var amountText = newestPosition.Lsn > keptLsn
@@ -163,7 +165,7 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
     /// <summary>
     /// Whether the node's copy is complete, or no running copy has any data, so that an empty one is as good as any.
     /// </summary>
-    private bool HasData(NodeId node) => copies.GetReportedCopy(node).Data == CopyData.Whole
+    private bool IsForcible(NodeId node) => copies.GetReportedCopy(node).Data == CopyData.Whole
         || State.ReportsOf(copies.RunningNodes).All(report => report.Copy.Data == CopyData.None);
 
     private string NameOf(NodeId node) => cluster.AllNodes.Contains(node) ? cluster.NameOf(node) : "a removed node";

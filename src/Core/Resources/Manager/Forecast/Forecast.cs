@@ -29,7 +29,7 @@ internal sealed class Forecast(Situation initial)
     /// <summary>
     /// The known faults of a running cluster, which can make a fencing or a start fail. If null, nothing fails.
     /// </summary>
-    public RecoveryReadiness? Readiness { get; init; }
+    public RecoveryReadiness? KnownFaults { get; init; }
 
     public Situation Initial { get; } = initial;
 
@@ -86,9 +86,9 @@ internal sealed class Forecast(Situation initial)
         {
             var isQuorate = hasQuorum ?? HasQuorum?.Invoke(_situation.Members)
                 ?? _situation.Quorum.WouldHaveQuorum(_configuration, _situation.Members);
-            if (Readiness is not null)
+            if (KnownFaults is not null)
             {
-                var resetNodes = FindWatchdogResets(isQuorate, Readiness);
+                var resetNodes = FindWatchdogResets(isQuorate, KnownFaults);
                 if (!resetNodes.IsEmpty) SimulateLoss(resetNodes);
             }
 
@@ -105,29 +105,29 @@ internal sealed class Forecast(Situation initial)
             // The unclean nodes (NotKnownOff), and the nodes that must be fenced (Fence).
             var losses = _situation.Quorate ? FencingNeed.FindLosses(_situation) : default;
             // This round removes the nodes that can be fenced. If there are none, it removes leaving nodes (see below).
-            var removed = isQuorate ? SelectFenceable(losses.Fence) : NodeSet.Empty;
-            if (removed.IsEmpty) _log?.OnPlacing(_situation);
+            var nodesToRemove = isQuorate ? SelectFenceable(losses.Fence) : NodeSet.Empty;
+            if (nodesToRemove.IsEmpty) _log?.OnPlacing(_situation);
             // The coordinator does not wait for the fence devices, so the plans are logged before the fencing.
             _log?.OnNodesLost(_situation, losses.NotKnownOff);
             var planningRounds = PlanSimulator.RunRounds(
-                _situation, (before, plan) => _log?.Add(before, plan), step => Readiness?.WouldRefuse(step) == true);
+                _situation, (before, plan) => _log?.Add(before, plan), step => KnownFaults?.WouldRefuse(step) == true);
             foreach (var next in planningRounds)
             {
                 _situation = next;
                 yield return next;
             }
 
-            _log?.OnFenced(removed, node => FencingNeed.Describe(_situation, NodeSet.Of(node)));
+            _log?.OnFenced(nodesToRemove, node => FencingNeed.Describe(_situation, NodeSet.Of(node)));
             // With no node to fence, the leaving nodes that run nothing shut down. If there are none, all is stable.
-            if (removed.IsEmpty)
+            if (nodesToRemove.IsEmpty)
             {
-                removed = SelectDrained(_situation.Leaving);
-                if (removed.IsEmpty) break;
-                _log?.OnShutDown(removed);
+                nodesToRemove = SelectNodesWithAllStopped(_situation.Leaving);
+                if (nodesToRemove.IsEmpty) break;
+                _log?.OnShutDown(nodesToRemove);
             }
 
-            SimulateLoss(removed);
-            _situation = _situation with { KnownOff = _situation.KnownOff | removed };
+            SimulateLoss(nodesToRemove);
+            _situation = _situation with { KnownOff = _situation.KnownOff | nodesToRemove };
         }
 
         yield return _situation;
@@ -160,7 +160,7 @@ internal sealed class Forecast(Situation initial)
     private NodeSet SelectFenceable(NodeSet nodes)
     {
         foreach (var node in nodes)
-            if (Readiness is { } readiness && !readiness.GetWorkingLevels(node, _situation.Members).Any())
+            if (KnownFaults is { } readiness && !readiness.GetWorkingLevels(node, _situation.Members).Any())
                 nodes -= node;
         return SelectNodesWithFenceDevice(nodes);
     }
@@ -187,7 +187,7 @@ internal sealed class Forecast(Situation initial)
     }
 
     /// <summary>Returns the given nodes on which every resource is stopped.</summary>
-    private NodeSet SelectDrained(NodeSet nodes) => _configuration.Resources.Aggregate(
+    private NodeSet SelectNodesWithAllStopped(NodeSet nodes) => _configuration.Resources.Aggregate(
         nodes, (drained, resource) => drained & _situation.Table.In(resource.Index, ResourceState.Stopped));
 
     /// <summary>Simulates the <c>no-quorum-policy</c>: each member stops its resources, and may fence itself.</summary>

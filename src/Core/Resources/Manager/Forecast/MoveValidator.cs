@@ -13,10 +13,10 @@ internal static class MoveValidator
     {
         // The operators' earlier decisions about the group, such as its moves and bans.
         var groupOverride = decisions.WordOn(move.Subject);
-        var isAway = move.Action == OperatorAction.Ban;
+        var isBan = move.Action == OperatorAction.Ban;
         // If the coordinator of an earlier view has accepted this same command, the move is already in progress. It can
         // then no longer be refused, only withdrawn.
-        if (groupOverride.Moving == move.Node && groupOverride.IsMovingAway == isAway) return null;
+        if (groupOverride.Moving == move.Node && groupOverride.IsMovingAway == isBan) return null;
         // Refuse if the group is already banned from the node. Otherwise this command might be tried and fail, and its
         // withdrawal would remove the earlier ban too.
         if (groupOverride.Banned.Contains(move.Node))
@@ -24,15 +24,15 @@ internal static class MoveValidator
                 + $"'ocf resource clear {move.Subject}' ends that";
         // A dry run on an outdated replicated state could be wrong, so the move is tried without one.
         if (situation.StateFreshness != StateFreshness.Current) return null;
-        var after = DryRun.SimulateCommand(situation, decisions, move.Action, move.Node, [move.Subject]).After;
-        return WhyNotMoved(after, move.Subject, move.Node, isAway);
+        var predicted = DryRun.SimulateCommand(situation, decisions, move.Action, move.Node, [move.Subject]).After;
+        return WhyNotMoved(predicted, move.Subject, move.Node, isBan);
     }
 
     /// <summary>Returns why the group does not run as intended; null if it does.</summary>
-    /// <param name="isAway">
+    /// <param name="isBan">
     /// True for a ban: the group is to run anywhere but on <paramref name="node"/>. False for a move to that node.
     /// </param>
-    public static string? WhyNotMoved(Situation settled, string groupId, NodeId node, bool isAway)
+    public static string? WhyNotMoved(Situation settled, string groupId, NodeId node, bool isBan)
     {
         var cluster = settled.Configuration;
         if (cluster.FindGroup(groupId) < 0 || !cluster.AllNodes.Contains(node))
@@ -40,8 +40,8 @@ internal static class MoveValidator
         var group = cluster.Groups[cluster.FindGroup(groupId)];
         // A ban has worked if the group runs somewhere, but not on the node. A move has worked if the node is one of
         // the group's "homes": the nodes where it runs or, for a promotable clone, where it is promoted.
-        var hosts = isAway ? settled.Table.RunningOn(group.Members[0].Index) : settled.HomesOf(group);
-        var runsAsIntended = !hosts.IsEmpty && (isAway ? !hosts.Contains(node) : hosts.Contains(node));
+        var hosts = isBan ? settled.Table.RunningOn(group.Members[0].Index) : settled.HomesOf(group);
+        var runsAsIntended = !hosts.IsEmpty && (isBan ? !hosts.Contains(node) : hosts.Contains(node));
         if (runsAsIntended) return null;
         // The move has failed. Name the first cause that applies.
         if (!settled.IsWanted[group.Index]) return $"it is disabled; start it with 'ocf resource enable {groupId}'";
@@ -52,7 +52,7 @@ internal static class MoveValidator
         var isClone = group.CloneOptions is not null;
         if ((hosts & settled.Maintenance) is { IsEmpty: false } inMaintenance && !isClone)
             return $"it runs on {cluster.NameOf(inMaintenance.Lowest)}, which is in maintenance";
-        var destinations = isAway ? cluster.AllNodes - node : NodeSet.Of(node);
+        var destinations = isBan ? cluster.AllNodes - node : NodeSet.Of(node);
         var bans = ScheduleExplainer.Explain(settled).ExplainBans(group, destinations);
         var banReasons = string.Join("; ", bans);
         if (banReasons != "") return banReasons;
@@ -61,8 +61,8 @@ internal static class MoveValidator
             return $"the stop of {stuckMember.Id} on {cluster.NameOf(GetNodesWithFailedStop(stuckMember).Lowest)} "
                 + $"has failed; see "
                 + $"'ocf why {groupId}'";
-        var destination = isAway ? "another node" : cluster.NameOf(node);
-        return $"it cannot {(group.IsPromotable && !isAway ? "be promoted" : "start")} on {destination}; see 'ocf "
+        var destination = isBan ? "another node" : cluster.NameOf(node);
+        return $"it cannot {(group.IsPromotable && !isBan ? "be promoted" : "start")} on {destination}; see 'ocf "
             + $"why {groupId}'";
 
         NodeSet GetNodesWithFailedStop(Resource member) => settled.Table.In(member.Index, ResourceState.StopFailed);

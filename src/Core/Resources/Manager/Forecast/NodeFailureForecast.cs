@@ -6,7 +6,7 @@ namespace Ocf.Resources;
 /// <summary>
 /// Determines which of the running services would stay down after one node fails, by running a <see cref="Forecast"/>.
 /// </summary>
-/// <param name="before">The stable situation, as the coordinator knows it.</param>
+/// <param name="beforeFailure">The stable situation, as the coordinator knows it.</param>
 /// <remarks>
 /// A "loss" is one group that would be down or without a primary. An "outage" is the set of losses with the same
 /// diagnosis.
@@ -16,7 +16,8 @@ namespace Ocf.Resources;
 /// </para>
 /// </remarks>
 internal sealed class NodeFailureForecast(
-    Situation before, NodeId failedNode, NodeId coordinatorNode, RecoveryReadiness readiness, DoubtfulNodes doubtful)
+    Situation beforeFailure, NodeId failedNode, NodeId coordinatorNode, RecoveryReadiness readiness,
+    DoubtfulNodes doubtful)
 {
     /// <summary>How many losses are explained before control is yielded.</summary>
     private const int LossesExplainedPerStep = 50;
@@ -33,7 +34,7 @@ internal sealed class NodeFailureForecast(
     /// </summary>
     private const int MaxDistinctOutages = NodeSurvival.MaxOutages - OutageCauseCount;
 
-    private ClusterConfiguration Cluster => before.Configuration;
+    private ClusterConfiguration Cluster => beforeFailure.Configuration;
 
     /// <summary>
     /// Computes the forecast in steps, so that the caller can do other work between them. Yields null after each step,
@@ -42,45 +43,47 @@ internal sealed class NodeFailureForecast(
     public IEnumerable<NodeSurvival?> Predict()
     {
         // Do not count on the witness for the members that reach it but would be refused its vote.
-        var membersWithWitnessVote = before.Quorum.MembersReachingWitness - readiness.WithoutVote;
-        var quorum = before.Quorum with { MembersReachingWitness = membersWithWitnessVote };
-        var assumed = before with
+        var membersWithWitnessVote = beforeFailure.Quorum.MembersReachingWitness - readiness.WithoutVote;
+        var quorum = beforeFailure.Quorum with { MembersReachingWitness = membersWithWitnessVote };
+        var assumed = beforeFailure with
         {
             MayRun = PredictPossibleHosts(), PromotionScores = PredictPromotionScores(), Quorum = quorum,
         };
 
         // Simulate the failure, and run rounds of planning. The last round gives the situation after the recovery.
-        var forecast = new Forecast(assumed) { Readiness = readiness };
+        var forecast = new Forecast(assumed) { KnownFaults = readiness };
         forecast.SimulateLoss(NodeSet.Of(failedNode));
-        var after = before;
+        var afterRecovery = beforeFailure;
         foreach (var next in forecast.RunRounds())
         {
-            after = next;
+            afterRecovery = next;
             yield return null;
         }
 
         // Explain each group that has not recovered.
-        bool[] isLost = [.. Cluster.Groups.Select(group => IsDown(group, after) || LosesPrimary(group, after))];
-        var diagnoser = new OutageDiagnoser(after, failedNode, isLost, readiness);
+        bool[] isLost =
+            [.. Cluster.Groups.Select(group => IsDown(group, afterRecovery) || LosesPrimary(group, afterRecovery))];
+        var diagnoser = new OutageDiagnoser(afterRecovery, failedNode, isLost, readiness);
         var losses = new List<Loss>();
         // A cause that prevents every recovery, such as the loss of quorum; null if each group needs its own diagnosis.
-        var commonCause = diagnoser.DiagnoseCluster(before.Members - failedNode);
+        var commonCause = diagnoser.DiagnoseCluster(beforeFailure.Members - failedNode);
         foreach (var group in Cluster.Groups.Where(each => isLost[each.Index]))
         {
-            var isDown = IsDown(group, after);
+            var isDown = IsDown(group, afterRecovery);
             losses.Add(new Loss(group.Id, isDown, commonCause ?? diagnoser.DiagnoseGroup(group, isDown)));
             if (commonCause is null && losses.Count % LossesExplainedPerStep == 0) yield return null;
         }
 
-        yield return BuildResult(losses, after);
+        yield return BuildResult(losses, afterRecovery);
     }
 
-    private NodeSurvival BuildResult(List<Loss> losses, Situation after)
+    private NodeSurvival BuildResult(List<Loss> losses, Situation afterRecovery)
     {
         var name = Cluster.NameOf(failedNode);
         if (losses.Count > 0)
             return new NodeSurvival(name, SurvivalVerdict.Outage, WhyUnknown: "", [.. Summarize(losses)]);
-        if (doubtful.DescribeDependence(before, after) is { } doubt) return NodeSurvival.Unknown(name, doubt);
+        if (doubtful.DescribeDependence(beforeFailure, afterRecovery) is { } doubt)
+            return NodeSurvival.Unknown(name, doubt);
         if (FindUncheckedDevice() is { } id)
             return NodeSurvival.Unknown(name, $"the fence device {id} awaits its first check");
         return new NodeSurvival(name, SurvivalVerdict.Survives, WhyUnknown: "", Outages: []);
@@ -132,15 +135,16 @@ internal sealed class NodeFailureForecast(
         return !(isPromoted ? table.In(index, ResourceState.Promoted) : table.RunningOn(index)).IsEmpty;
     }
 
-    private bool IsDown(ResourceGroup group, Situation after) =>
+    private bool IsDown(ResourceGroup group, Situation afterRecovery) =>
         group.Members
-            .Any(each => IsActive(before, each, isPromoted: false) && !IsActive(after, each, isPromoted: false));
+            .Any(each =>
+                IsActive(beforeFailure, each, isPromoted: false) && !IsActive(afterRecovery, each, isPromoted: false));
 
     /// <summary>Whether the group loses its primary. Any instance of a unique clone may take over the role.</summary>
-    private bool LosesPrimary(ResourceGroup group, Situation after) =>
-        IsActive(before, group.Members[0], isPromoted: true)
+    private bool LosesPrimary(ResourceGroup group, Situation afterRecovery) =>
+        IsActive(beforeFailure, group.Members[0], isPromoted: true)
         && !group.SiblingsIn(Cluster.Groups).Append(group)
-            .Any(each => IsActive(after, each.Members[0], isPromoted: true));
+            .Any(each => IsActive(afterRecovery, each.Members[0], isPromoted: true));
 
     /// <summary>
     /// Predicts <c>MayRun</c>, which lists for each resource the nodes that may still run it once they are lost. The
@@ -150,17 +154,18 @@ internal sealed class NodeFailureForecast(
     private NodeSet[]? PredictPossibleHosts()
     {
         if (failedNode == coordinatorNode) return null;
-        return before.MayRun?
+        return beforeFailure.MayRun?
             .Select((nodes, i) =>
-                before.Table[failedNode, i].State == ResourceState.Stopped ? nodes - failedNode : nodes).ToArray();
+                beforeFailure.Table[failedNode, i].State == ResourceState.Stopped ? nodes - failedNode : nodes)
+                    .ToArray();
     }
 
     /// <summary>Returns the promotion scores after the standbys have noticed the loss of their primary.</summary>
     private int?[,]? PredictPromotionScores()
     {
-        var scores = before.PromotionScores?.Clone() as int?[,];
-        foreach (var (resource, standby) in before.Electable)
-            if (before.Table[failedNode, resource].State == ResourceState.Promoted && scores is not null)
+        var scores = beforeFailure.PromotionScores?.Clone() as int?[,];
+        foreach (var (resource, standby) in beforeFailure.Electable)
+            if (beforeFailure.Table[failedNode, resource].State == ResourceState.Promoted && scores is not null)
                 scores[resource, standby.Index] = ElectedScore;
         return scores;
     }
@@ -172,7 +177,7 @@ internal sealed class NodeFailureForecast(
     private string? FindUncheckedDevice()
     {
         // For each working level: the id of its first unchecked device, or null if all of its devices are checked.
-        var uncheckedByLevel = readiness.GetWorkingLevels(failedNode, before.Members)
+        var uncheckedByLevel = readiness.GetWorkingLevels(failedNode, beforeFailure.Members)
             .Select(level => level.Devices.FirstOrDefault(readiness.IsAwaitingFirstCheck)?.Id).ToList();
         var hasFullyCheckedLevel = uncheckedByLevel.Contains(null);
         return Cluster.Properties.FencingEnabled && !hasFullyCheckedLevel ? uncheckedByLevel.FirstOrDefault() : null;

@@ -17,25 +17,26 @@ internal sealed record Diagnosis(OutageCause Cause, string Reason, string Remedy
 /// what is lost. Among several causes it names the first that a recovery would run into. Among several unavailable
 /// nodes it prefers to name one that an operator's command would make available.
 /// </summary>
-/// <param name="after">The stable situation after the failure.</param>
+/// <param name="afterFailure">The stable situation after the failure.</param>
 /// <param name="isLost">By group: whether it is lost.</param>
-internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[] isLost, RecoveryReadiness readiness)
+internal sealed class OutageDiagnoser(
+    Situation afterFailure, NodeId failedNode, bool[] isLost, RecoveryReadiness readiness)
 {
     private const string ServicePlaceholder = Diagnosis.ServicePlaceholder;
     private const int MaxBansListed = 3;
 
-    private ScheduleExplainer Explainer => field ??= ScheduleExplainer.Explain(after);
+    private ScheduleExplainer Explainer => field ??= ScheduleExplainer.Explain(afterFailure);
 
-    private ClusterConfiguration Cluster => after.Configuration;
+    private ClusterConfiguration Cluster => afterFailure.Configuration;
 
     /// <summary>The nodes that were already missing before the failure, or that the forecast has removed.</summary>
-    private NodeSet Absent => Cluster.AllNodes - after.Members - failedNode;
+    private NodeSet AbsentNodes => Cluster.AllNodes - afterFailure.Members - failedNode;
 
     /// <summary>Returns the cause that prevents every recovery; null if there is none.</summary>
     public Diagnosis? DiagnoseCluster(NodeSet survivors)
     {
         var properties = Cluster.Properties;
-        var hasQuorum = after.Quorum.WouldHaveQuorum(Cluster, survivors);
+        var hasQuorum = afterFailure.Quorum.WouldHaveQuorum(Cluster, survivors);
         var actsWithoutQuorum = properties is { NoQuorumPolicy: NoQuorumPolicy.Ignore, FencingEnabled: false }
             && survivors.Overlaps(Cluster.MemberNodes);
         if (!hasQuorum && !actsWithoutQuorum) return DiagnoseQuorum(survivors);
@@ -43,7 +44,7 @@ internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[]
             return new(
                 OutageCause.Maintenance, "the cluster is in maintenance mode",
                 $"run '{properties.EndMaintenanceCommand}'");
-        var cannotBeFenced = properties.FencingEnabled && !after.KnownOff.Contains(failedNode);
+        var cannotBeFenced = properties.FencingEnabled && !afterFailure.KnownOff.Contains(failedNode);
         return cannotBeFenced ? DiagnoseFencing(survivors) : null;
     }
 
@@ -51,15 +52,15 @@ internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[]
     /// <param name="isDown">False if the group runs, and only lacks a primary.</param>
     public Diagnosis DiagnoseGroup(ResourceGroup group, bool isDown)
     {
-        if (!after.IsManaged[group.Index])
+        if (!afterFailure.IsManaged[group.Index])
             return new(OutageCause.Maintenance, "it is unmanaged", group.IsUnderMaintenance
                 ? $"run 'ocf resource update {ServicePlaceholder} meta maintenance=false'"
                 : $"run 'ocf resource manage {ServicePlaceholder}'");
-        if (QuorumScopeRules.HasLostZoneQuorum(group, after))
+        if (QuorumScopeRules.HasLostZoneQuorum(group, afterFailure))
             return new(
                 OutageCause.ZoneQuorum, $"the zone {group.QuorumScope} would lose its quorum",
                 "start the absent nodes of that zone, or add one");
-        if (after.FindMissingTicket(group, forPromotion: !isDown) is { } ticket)
+        if (afterFailure.FindMissingTicket(group, forPromotion: !isDown) is { } ticket)
             return new(
                 OutageCause.Ticket, $"this cluster does not hold the ticket {ticket}",
                 $"if no other site holds it, run 'ocf ticket grant {ticket}'");
@@ -122,7 +123,7 @@ internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[]
     /// two need each other, since each would then be named as the cause of the other.
     /// </summary>
     private bool ExplainsLossOf(ResourceGroup neededGroup, ResourceGroup group) =>
-        (isLost[neededGroup.Index] || after.Table.RunningOn(neededGroup.Members[0].Index).IsEmpty)
+        (isLost[neededGroup.Index] || afterFailure.Table.RunningOn(neededGroup.Members[0].Index).IsEmpty)
         && !GetDependencies(neededGroup, Cluster).Any(each => each.Index == group.Index);
 
     /// <summary>Returns a diagnosis if no running instance of the group could be promoted; otherwise null.</summary>
@@ -130,9 +131,9 @@ internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[]
     {
         // Check every running instance of the clone. A group is represented by its first resource.
         foreach (var resource in group.SiblingsIn(Cluster.Groups).Append(group).Select(each => each.Members[0].Index))
-        foreach (var node in after.Table.RunningOn(resource))
+        foreach (var node in afterFailure.Table.RunningOn(resource))
             // A negative score forbids the promotion.
-            if (after.GetPromotionScore(resource, node) >= 0)
+            if (afterFailure.GetPromotionScore(resource, node) >= 0)
                 return null;
         return new(
             OutageCause.NoReplica, "no other instance has a promotion score that lets it take over",
@@ -153,12 +154,12 @@ internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[]
             if (!isBannedByConfiguration) allowed += node;
         }
 
-        foreach (var node in allowed & after.Members)
+        foreach (var node in allowed & afterFailure.Members)
             if ((DiagnoseOperatorCommands(group, node) ?? DiagnoseNodeFaults(group, node)) is { } found)
                 return found;
-        var remedyPrefix = allowed.Overlaps(Absent) ? $"{DescribeHowToBringBack(allowed & Absent)}, or " : "";
+        var remedyPrefix = allowed.Overlaps(AbsentNodes) ? $"{DescribeHowToBringBack(allowed & AbsentNodes)}, or " : "";
         // No command or fault explains the loss, so look at why the scheduler keeps the group from each member.
-        var bans = after.Members.Select(node => Explainer.Schedule.GetBanReason(group, node).Kind);
+        var bans = afterFailure.Members.Select(node => Explainer.Schedule.GetBanReason(group, node).Kind);
         if (bans.Contains(ReasonKind.InstanceLimit))
             return new(
                 OutageCause.Capacity, "the other nodes have as many instances as one node may",
@@ -171,7 +172,8 @@ internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[]
                 OutageCause.Constraint, "its constraints cannot be met on the other nodes",
                 $"{remedyPrefix}relax them; see 'ocf why {ServicePlaceholder}'");
         var reasons =
-            Explainer.ExplainBans(group, after.Members).Take(MaxBansListed).Prepend("no other member may run it");
+            Explainer.ExplainBans(group, afterFailure.Members).Take(MaxBansListed)
+                .Prepend("no other member may run it");
         return new(OutageCause.Constraint, string.Join("; ", reasons), $"{remedyPrefix}allow it on another node");
     }
 
@@ -180,7 +182,8 @@ internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[]
         var name = Cluster.NameOf(node);
         if (Explainer.Schedule.GetBanReasonIfAvailable(group, node).Kind == ReasonKind.OperatorBan)
             return new(
-                OutageCause.Ban, $"it is banned from {FormatNodes(after.Banned[group.Index] & after.Members)}",
+                OutageCause.Ban,
+                $"it is banned from {FormatNodes(afterFailure.Banned[group.Index] & afterFailure.Members)}",
                 $"run 'ocf resource unmove {ServicePlaceholder}'");
         return Explainer.Schedule.Input.Nodes[node.Index].Ban switch
         {
@@ -197,7 +200,7 @@ internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[]
         var name = Cluster.NameOf(node);
         foreach (var (index, id) in group.Members.Select(each => (each.Index, each.Id)))
         {
-            var status = after.Table[node, index];
+            var status = afterFailure.Table[node, index];
             // The resource is banned from the node because its agent has answered "not installed".
             if (status is { Ban: not ResourceBan.None, Failed.ExitCode: AgentVerdict.NotInstalled })
                 return new(
@@ -219,7 +222,8 @@ internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[]
 
         // The last possible fault: another resource has failed there with on-fail=standby.
         if (Explainer.Schedule.GetBanReason(group, node).Kind != ReasonKind.StandbyByFailure) return null;
-        var culprit = Cluster.Resources.First(each => after.Table[node, each.Index].Demands == OnFail.Standby).Id;
+        var culprit =
+            Cluster.Resources.First(each => afterFailure.Table[node, each.Index].Demands == OnFail.Standby).Id;
         return CreateFailureDiagnosis(culprit, $"{name} is in standby after a failure of {culprit}");
 
         static Diagnosis CreateFailureDiagnosis(string id, string reason) =>

@@ -23,7 +23,7 @@ internal static class PlanSimulator
         var groups = situation.Configuration.Groups;
         var table = situation.Table;
         // By resource: the nodes that it avoids because of remembered failures.
-        var bans = situation.FailedBefore?.ToArray();
+        var avoidedNodes = situation.FailedBefore?.ToArray();
         var clearsFailures = command.Action is OperatorAction.Cleanup or OperatorAction.Refresh;
         var targets = command.GetTargetResources(subject, situation.Configuration);
         foreach (var resource in targets.Select(each => each.Index))
@@ -34,7 +34,7 @@ internal static class PlanSimulator
                     table.Set(node, resource, table[node, resource] with { Demands = OnFail.Restart });
             if (!clearsFailures) continue;
             ClearFailures(table, resource, situation.Members);
-            if (bans is not null) bans[resource] = NodeSet.Empty;
+            if (avoidedNodes is not null) avoidedNodes[resource] = NodeSet.Empty;
         }
 
         return situation with
@@ -43,7 +43,7 @@ internal static class PlanSimulator
             Locks =
                 clearsFailures ? [.. situation.Locks
                     .Where(placementLock => !groups[placementLock.Group].Has(subject))] : situation.Locks,
-            FailedBefore = bans,
+            FailedBefore = avoidedNodes,
         };
     }
 
@@ -104,11 +104,11 @@ internal static class PlanSimulator
 
             for (var i = 0; i < lastTargets.Length; i++) lastTargets[i] = plan.Targets[i] ?? lastTargets[i];
             if (isRefused is not null) plan.Actions.RemoveAll(isRefused);
-            var endedOrphans = PlanOrphanStops(situation, plan);
+            var stoppedOrphans = PlanOrphanStops(situation, plan);
 
             // Hold back the actions that must wait for others under the order constraints of the previous revision.
             situation.PreviousOrder?.RemoveWaitingActions(plan.Actions, isStopping: static _ => false);
-            if (plan.Actions.Count == 0 && endedOrphans.Length == 0) break;
+            if (plan.Actions.Count == 0 && stoppedOrphans.Length == 0) break;
 
             // Applying the batch limit costs extra rounds, so stop applying it once half of the rounds are used.
             if (round < MaxRounds / 2) ApplyBatchLimit(situation, plan.Actions);
@@ -123,9 +123,9 @@ internal static class PlanSimulator
             }
 
             // TryAdvance marks the steps as done in the schedule. Orphans are not scheduled, so they need a new plan.
-            isOnSchedule = situation.Orphans.Count == 0 && plan.Scheduled?.TryAdvance(completedActions) == true;
-            if (endedOrphans.Length > 0)
-                situation = situation with { Orphans = [.. situation.Orphans.Except(endedOrphans)] };
+            isOnSchedule = situation.Orphans.Count == 0 && plan.Executor?.TryAdvance(completedActions) == true;
+            if (stoppedOrphans.Length > 0)
+                situation = situation with { Orphans = [.. situation.Orphans.Except(stoppedOrphans)] };
             yield return situation;
         }
 
@@ -138,7 +138,7 @@ internal static class PlanSimulator
     /// <returns>The orphans whose stop is due.</returns>
     private static Orphan[] PlanOrphanStops(in Situation situation, Plan plan)
     {
-        if (situation.Orphans.Count == 0 || plan.Scheduled is null) return [];
+        if (situation.Orphans.Count == 0 || plan.Executor is null) return [];
         var orphanPlanner = new OrphanStopPlanner(situation, plan);
         orphanPlanner.RemoveStepsWaitingForOrphans();
         orphanPlanner.BreakCycle();

@@ -136,7 +136,7 @@ internal sealed class SwitchoverValidator(
     private string? WhyNodeWouldNotKeepRole(NodeId node)
     {
         var after = Simulate(node).After;
-        if (MoveValidator.WhyNotMoved(after, groupId, node, isAway: false) is { } why) return why;
+        if (MoveValidator.WhyNotMoved(after, groupId, node, isBan: false) is { } why) return why;
         if (action == OperatorAction.ForcePromote || !after.Quorate) return null;
 
         // During a switchover the node is preferred, but that preference ends with the switchover. So simulate again

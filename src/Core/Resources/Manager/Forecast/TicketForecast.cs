@@ -80,7 +80,7 @@ internal sealed class TicketForecast(string ticket, Situation situation, Plan pl
         var shortfall = GetShortfall(predictedMissing);
         // The resource to name in the result: an enabled one if possible.
         var resourceToName = predictedMissing.Find(IsEnabled) ?? predictedMissing.FirstOrDefault();
-        var shouldMove = mayMove && predictedMissing.Exists(IsEnabled) && FailsRegardlessOfCommands();
+        var shouldMove = mayMove && predictedMissing.Exists(IsEnabled) && WouldFailWithAllGroupsEnabled();
         return new TicketUse(ticket, shortfall, resourceToName?.Resource.Id ?? "", isServing, shouldMove);
     }
 
@@ -119,7 +119,7 @@ internal sealed class TicketForecast(string ticket, Situation situation, Plan pl
     /// Whether a resource would be missing even with all groups enabled and managed. An operator who stops a dependency
     /// of the service does not want it moved to another site.
     /// </summary>
-    private bool FailsRegardlessOfCommands()
+    private bool WouldFailWithAllGroupsEnabled()
     {
         var allTrue = Cluster.Groups.Select(_ => true).ToArray();
         var unrestricted = situation with
@@ -134,14 +134,14 @@ internal sealed class TicketForecast(string ticket, Situation situation, Plan pl
     /// <summary>Returns the resources that would still be missing if this site also held the given tickets.</summary>
     private List<TicketBinding> PredictMissing(Situation start, IEnumerable<string> grantedTickets)
     {
-        var next = start with
+        var withTickets = start with
         {
             Table = PlanSimulator.CompletePendingActions(start), PendingTickets = [],
             Tickets = [.. grantedTickets.Select(id => new TicketState(id, Granted: true, Standby: false))
                 .UnionBy(situation.Tickets, each => each.Id)],
         };
         // Simulate planning rounds until nothing is left to do, and examine the last state.
-        return FindMissing(PlanSimulator.RunRounds(next, static (_, _) => { }).Last().Table);
+        return FindMissing(PlanSimulator.RunRounds(withTickets, static (_, _) => { }).Last().Table);
     }
 
     /// <summary>

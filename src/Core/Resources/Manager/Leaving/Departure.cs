@@ -66,7 +66,7 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
 
     // Whether this node is fenced from its storage, and whether all resources that use the storage have stopped since.
     private bool _isStorageCut;
-    private bool _isStorageUnused;
+    private bool _haveStorageUsersStopped;
 
     // Whether the node was told not to wait for a coordinator, even if the view has one.
     private bool _mustLeaveAlone;
@@ -92,14 +92,14 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     /// <summary>
     /// Whether the node is probing to find out if it must detach, or waits for the members to store its detach.
     /// </summary>
-    public bool IsDetaching => _awaitsProbes || (_leavesResourcesRunning && !IsDetached);
+    public bool IsDetaching => _awaitsProbes || (_leavesResourcesRunning && !IsReadyToDetach);
 
     /// <summary>
     /// Whether the node is ready to exit with its resources running. The danger is that a later quorum does not know of
     /// the detach, counts this node as off, and starts those resources a second time. There are two safe cases: a
     /// majority has stored the detach, or the later quorum would first have a fence device power this node off.
     /// </summary>
-    public bool IsDetached
+    public bool IsReadyToDetach
     {
         get
         {
@@ -118,14 +118,14 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
         {
             if (IsLeaving) yield return LeavingFinding.Of();
             // The members have stored the detach, but they are no majority, which this node needs in order to exit.
-            var isDetachBlocked = _leavesResourcesRunning && !IsDetached && IsDetachStoredInView;
+            var isDetachBlocked = _leavesResourcesRunning && !IsReadyToDetach && IsDetachStoredInView;
             if (isDetachBlocked)
                 yield return MayHaveStartedWatchdog ? KeepsWatchdogFinding.Of() : NeedsMajorityFinding.Of();
         }
     }
 
     /// <summary>Whether there is no coordinator to move this node's resources or grant its leave.</summary>
-    private bool IsLeavingAlone => !view.IsQuorate || _mustLeaveAlone;
+    private bool IsLeavingAlone => !view.MayAct || _mustLeaveAlone;
 
     /// <summary>Whether the members of the current view have stored the detach. They need not be a majority.</summary>
     private bool IsDetachStoredInView => _detachConfirmation?.View == view.Id;
@@ -164,7 +164,7 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     public void OnQuorumDecided(Effects effects)
     {
         _hadQuorum |= view.LastQuorumDecision is { Quorate: true };
-        if (IsLeaving && !view.IsQuorate) effects.Raise(new NodeLeaving(StopNow: true));
+        if (IsLeaving && !view.MayAct) effects.Raise(new NodeLeaving(StopNow: true));
     }
 
     /// <summary>
@@ -201,7 +201,7 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
                 _isStorageCut = changed.Access == StorageAccess.Cut;
                 break;
             case StorageUnused:
-                _isStorageUnused = true;
+                _haveStorageUsersStopped = true;
                 break;
             // A confirmation by a majority is final, so a later one must not replace it.
             case DetachRecorded recorded when !IsKnownToMajority:
@@ -221,8 +221,8 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     {
         Invariant.That(IsLeaving);
         if (HasLeft) return false;
-        if (_lastReported != (IsDetaching, IsDetached)) SendReport(effects);
-        var mayExit = _mayExitWithoutDetaching || (IsDetached && (_isDetachGranted || IsLeavingAlone));
+        if (_lastReported != (IsDetaching, IsReadyToDetach)) SendReport(effects);
+        var mayExit = _mayExitWithoutDetaching || (IsReadyToDetach && (_isDetachGranted || IsLeavingAlone));
         if (mustStay || !mayExit) return false;
         HasLeft = true;
         var detaches = !_mayExitWithoutDetaching;
@@ -233,7 +233,7 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
             Restarts = Restarts,
             // EndsBoot says that nothing runs here any more. A node that is fenced from its storage may leave while
             // resources that use the storage have yet to stop.
-            EndsBoot = _mayExitWithoutDetaching && (!_isStorageCut || _isStorageUnused),
+            EndsBoot = _mayExitWithoutDetaching && (!_isStorageCut || _haveStorageUsersStopped),
             AwaitsSpace = AwaitsSpace,
         });
         return true;
@@ -241,7 +241,7 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
 
     private void SendReport(Effects effects)
     {
-        _lastReported = (IsDetaching, IsDetached);
+        _lastReported = (IsDetaching, IsReadyToDetach);
         sendReport(effects);
     }
 }

@@ -43,7 +43,7 @@ internal sealed class DepartureGrants(
     private bool _hasStuckTimeoutExpired;
 
     /// <summary>The helper that makes a member leave if an operator has locked it out of the cluster.</summary>
-    public LockedNodeEvictor Locked => lockedNodeEvictor;
+    public LockedNodeEvictor LockedNodeEvictor => lockedNodeEvictor;
 
     /// <summary>Tracks the members that leave only because the quorum ends, and that restart at once.</summary>
     public ReturningNodeTracker Returning { get; } = new(view);
@@ -167,7 +167,8 @@ internal sealed class DepartureGrants(
         var voteRecipients = staying - reports.Leaving - _warnedOfQuorumEnd;
         if (_handover.MustDelayLeave(staying, voteRecipients, effects)) return true;
         var endsQuorum =
-            view.LastQuorumDecision is { Quorate: true } && !view.Quorum.WouldHaveQuorum(view.Configuration, staying);
+            view.LastQuorumDecision is { Quorate: true }
+                && !view.QuorumForecast.WouldHaveQuorum(view.Configuration, staying);
         if (!endsQuorum)
         {
             // Wait only for the nodes that are detaching, because they need a majority to store their detach. In a
@@ -209,7 +210,7 @@ internal sealed class DepartureGrants(
         var awaited = isReturning ? returning - remaining - node : returning;
         return TryWaitFor(awaited, effects) ? true : null;
 
-        bool HasQuorum(NodeSet nodes) => view.Quorum.WouldHaveQuorum(view.Configuration, nodes);
+        bool HasQuorum(NodeSet nodes) => view.QuorumForecast.WouldHaveQuorum(view.Configuration, nodes);
     }
 
     /// <summary>

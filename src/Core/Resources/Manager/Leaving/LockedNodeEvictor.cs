@@ -44,8 +44,8 @@ internal sealed class LockedNodeEvictor(ManagerView view, OperatorDecisions deci
     public void OnDrained(NodeId node, Effects effects)
     {
         Invariant.That(reports.AreComplete && PendingNodes.Contains(node));
-        var remaining = (view.Members & view.Configuration.MemberNodes) - reports.Leaving - _askedToLeave - node;
-        if (!view.Quorum.WouldHaveQuorum(view.Configuration, remaining)) return;
+        var remainingMembers = (view.Members & view.Configuration.MemberNodes) - reports.Leaving - _askedToLeave - node;
+        if (!view.QuorumForecast.WouldHaveQuorum(view.Configuration, remainingMembers)) return;
 
         // A leave cannot be undone, so the lock must be committed first
         // (scenario a-locked-node-leaves-only-when-it-runs-nothing).
@@ -55,10 +55,10 @@ internal sealed class LockedNodeEvictor(ManagerView view, OperatorDecisions deci
         {
             _rollCallReplies = NodeSet.Empty;
             _rollCallNumber++;
-            effects.Send(remaining, new RollCall(view.Id, _rollCallNumber));
+            effects.Send(remainingMembers, new RollCall(view.Id, _rollCallNumber));
             effects.After(view.Configuration.Timing.Consensus, new RollCallOver(_rollCallNumber));
         }
-        else if (view.Quorum.WouldHaveQuorum(view.Configuration, remaining & replied))
+        else if (view.QuorumForecast.WouldHaveQuorum(view.Configuration, remainingMembers & replied))
         {
             _askedToLeave += node;
             _rollCallReplies = null;

@@ -36,12 +36,12 @@ internal sealed class QuorumLossHandler(ManagerView view)
         Invariant.That(view.Current is not null);
         // The quorum is not decided yet, so wait for the final decision.
         if (view.LastQuorumDecision is { IsPending: true }) return;
-        if (_wasQuorateAtLastDecision && !view.IsQuorate && IsFencePolicyActive)
+        if (_wasQuorateAtLastDecision && !view.MayAct && IsFencePolicyActive)
         {
             _lossNumber++;
             effects.After(SelfFenceDelay, new SelfFenceDue(_lossNumber, Attempt: 0));
         }
-        _wasQuorateAtLastDecision = view.IsQuorate;
+        _wasQuorateAtLastDecision = view.MayAct;
     }
 
     /// <summary>
@@ -63,7 +63,7 @@ internal sealed class QuorumLossHandler(ManagerView view)
 
         // Call only the level's power switches, and skip its heuristics. A heuristic is a test that keeps an isolated
         // node from fencing healthy peers. It must not keep that node from fencing itself.
-        foreach (var device in level.Switches)
+        foreach (var device in level.FencingSwitches)
             effects.Ask(
                 new PowerCall(due.Loss, device, view.Self, PowerAction.Off, device.Timeout),
                 staleAfter: view.Configuration.Timing.Token);
@@ -76,7 +76,7 @@ internal sealed class QuorumLossHandler(ManagerView view)
     /// </summary>
     public IEnumerable<Finding> Findings =>
         from zone in ZoneQuorum.GetOrCreate(view.Configuration).ScopedGroups.Select(each => each.QuorumScope).Distinct()
-        where !view.IsQuorate && view.Configuration.MemberNodes.Contains(view.Self)
+        where !view.MayAct && view.Configuration.MemberNodes.Contains(view.Self)
             && ZoneQuorum.GetOrCreate(view.Configuration).IsQuorate(zone, view.Members, hasClusterQuorum: false)
         select OnlyZoneQuorum.About(zone);
 }

@@ -28,7 +28,8 @@ internal sealed class VoteHandover(ManagerView view)
     {
         // Delay nothing after the timeout, or if there is no quorum to keep. Rules is null if only the plain majority
         // or two-node applies, and then there is no deciding vote.
-        if (_isOverdue || view is not { LastQuorumDecision.Quorate: true, Quorum.Rules: { } rules }) return false;
+        if (_isOverdue || view is not { LastQuorumDecision.Quorate: true, QuorumForecast.Rules: { } rules })
+            return false;
         if (_isInProgress) return true;
         if (remaining.Contains(view.Members & view.Configuration.MemberNodes)) return false; // Only remote nodes leave.
         if (recipients == _lastRecipients) return false; // This handover has been tried already.

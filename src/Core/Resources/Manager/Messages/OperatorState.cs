@@ -122,14 +122,14 @@ public sealed partial record OperatorState(
         ulong epoch, OperatorAction action, NodeId node, string group, string once = "", long until = 0)
     {
         var kind = OperatorActionKind.Of(action);
-        var applyCommand = kind.Change
+        var changeState = kind.Change
             ?? throw new InvariantViolation($"the operator's action {action} changes nothing that members keep");
 
         // Drop the lifetime of a move or ban that this command replaces, and append the command's own lifetime, if any.
         var lifetimes = Lifetimes.Where(each => !each.IsReplacedBy(action, node, group));
         if (until != 0 && kind.HasLifetime)
             lifetimes = lifetimes.Append(new Lifetime(group, action == OperatorAction.Ban ? node : null, until));
-        var next = applyCommand(this, node, group).WithNextVersion(epoch, once) with { Lifetimes = [.. lifetimes] };
+        var next = changeState(this, node, group).WithNextVersion(epoch, once) with { Lifetimes = [.. lifetimes] };
         // A checked move in progress ends with a new move, with a clear (Unmove), or with a ban of its node.
         var replacesMove = WordOn(group).Moving is { } moving
             && (action is OperatorAction.Move or OperatorAction.Unmove

@@ -39,7 +39,7 @@ internal sealed class ConfinementTracker(ManagerView view)
     private NodeSet _confinedNodes;
 
     // The members that have sent their revision in this view, and the newest of those revisions.
-    private NodeSet _reportedMembers;
+    private NodeSet _membersWithKnownRevision;
     private ulong _newestRevision;
 
     // The members whose copy of the set may differ from this node's.
@@ -52,7 +52,7 @@ internal sealed class ConfinementTracker(ManagerView view)
     /// Whether all members have reported and none has a newer revision. Quorums intersect, so every revision under
     /// which a resource was started is known to some member.
     /// </summary>
-    private bool IsSetCurrent => _reportedMembers.Contains(view.Members) && _newestRevision <= Revision;
+    private bool IsSetCurrent => _membersWithKnownRevision.Contains(view.Members) && _newestRevision <= Revision;
 
     private ulong Revision => view.Configuration.Agreed.Number;
 
@@ -71,7 +71,7 @@ internal sealed class ConfinementTracker(ManagerView view)
     /// <summary>Resets the state of the previous view.</summary>
     public void BeginView()
     {
-        _reportedMembers = NodeSet.Empty;
+        _membersWithKnownRevision = NodeSet.Empty;
         _newestRevision = 0;
         _membersNeedingCopy = NodeSet.Empty;
     }
@@ -102,7 +102,7 @@ internal sealed class ConfinementTracker(ManagerView view)
             _confinedNodes = confined.Nodes;
         // The rest runs on the head, for a member's report.
         if (!view.IsReportToThisHead(from, confined.View)) return false;
-        _reportedMembers += from;
+        _membersWithKnownRevision += from;
         _newestRevision = Math.Max(_newestRevision, confined.Revision);
         if (confined.Nodes != _confinedNodes) _membersNeedingCopy += from;
         return IsSetCurrent;

@@ -44,7 +44,7 @@ internal sealed class DateRules(ClusterConfiguration configuration)
     }
 
     /// <summary>Handles the timer for the next clock reading. Returns true if a rule's result may differ now.</summary>
-    public bool OnDue(DateDue due, Effects effects) =>
+    public bool OnTimer(DateDue due, Effects effects) =>
         due.Changes == _configurationChanges && OnClockRead(due.Date, effects);
 
     public void OnReconfigured(Reconfigured changed, Effects effects)

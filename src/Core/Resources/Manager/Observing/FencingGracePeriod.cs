@@ -29,7 +29,7 @@ internal sealed class FencingGracePeriod(ManagerView view)
     private Connectivity? _connectivity;
 
     // The nodes whose heartbeats reach this node or another member.
-    private NodeSet _heard;
+    private NodeSet _heardNodes;
 
     // Nodes whose grace period never expires: those whose restart is awaited, and those that are being removed.
     private NodeSet _restarting;
@@ -69,10 +69,10 @@ internal sealed class FencingGracePeriod(ManagerView view)
     public NodeSet GraceExpired { get; private set; }
 
     /// <summary>The nodes whose heartbeats reach this node or another member.</summary>
-    public NodeSet HeardNodes => _heard;
+    public NodeSet HeardNodes => _heardNodes;
 
     /// <summary>The nodes outside the view that a member hears, and that still have time to join.</summary>
-    public NodeSet Rejoining => (_heard & view.Configuration.AllNodes) - view.Members - GraceExpired;
+    public NodeSet Rejoining => (_heardNodes & view.Configuration.AllNodes) - view.Members - GraceExpired;
 
     /// <summary>The nodes that are in contact with this one, and this one.</summary>
     public NodeSet Reachable => _connectivity?.Reachable ?? NodeSet.Of(view.Self);
@@ -99,8 +99,8 @@ internal sealed class FencingGracePeriod(ManagerView view)
     /// </summary>
     public void BeginView(View newView, Effects effects)
     {
-        _heard = _connectivity?.HeardBy(newView.Nodes) ?? NodeSet.Empty;
-        GraceExpired -= newView.Nodes | _heard;
+        _heardNodes = _connectivity?.HeardBy(newView.Nodes) ?? NodeSet.Empty;
+        GraceExpired -= newView.Nodes | _heardNodes;
         _isShortGraceOver = false;
         _isLongGraceOver = false;
         var timing = view.Configuration.Timing;
@@ -108,7 +108,7 @@ internal sealed class FencingGracePeriod(ManagerView view)
 
         // A node with a slow disk is left out of the view at first. To rejoin, it must write its agreement to the next
         // view to that disk, so it gets more time.
-        var hasAbsentSlowDisk = _connectivity?.SlowDisks.Overlaps(_heard - newView.Nodes) == true;
+        var hasAbsentSlowDisk = _connectivity?.SlowDisks.Overlaps(_heardNodes - newView.Nodes) == true;
         _isExtendedForBadLinks = HasMemberWithBadLinks();
         var factorWithGoodLinks = hasAbsentSlowDisk ? SlowDiskGraceFactor : 1;
         var factor = _isExtendedForBadLinks ? BadLinksGraceFactor : factorWithGoodLinks;
@@ -120,7 +120,7 @@ internal sealed class FencingGracePeriod(ManagerView view)
     /// <summary>Starts <c>dc-deadtime</c> for the nodes that were never seen, now that the view may act.</summary>
     public void OnQuorate(Effects effects)
     {
-        Invariant.That(view.IsQuorate);
+        Invariant.That(view.MayAct);
         if (_isLongGraceOver) IsRegrouping = false;
         if (_isDeadtimeStarted) return;
         _isDeadtimeStarted = true;
@@ -161,7 +161,7 @@ internal sealed class FencingGracePeriod(ManagerView view)
     /// (scenario <c>a-late-quorum-awaits-a-remote-node-that-has-rebooted</c>).
     /// </summary>
     public void AwaitRemoteNodes(Instant now, Effects effects) =>
-        ExtendGrace(now, (_heard & view.Configuration.RemoteNodes) - view.Members, effects);
+        ExtendGrace(now, (_heardNodes & view.Configuration.RemoteNodes) - view.Members, effects);
 
     /// <summary>
     /// Handles an event. Returns true if a new plan is needed even if <see cref="UpdateGraceExpired"/> finds no change.
@@ -174,7 +174,7 @@ internal sealed class FencingGracePeriod(ManagerView view)
             case ConnectivityChanged changed:
                 return OnConnectivityChanged(input.Now, changed.Connectivity, effects);
             case AgreementHeldUp:
-                return OnAgreementHeldUp(input.Now, effects);
+                return OnViewDelayedByOwnDisk(input.Now, effects);
             case ViewLasted lasted:
                 return OnGraceTimer(input.Now, lasted, effects);
             case RestartsAwaited awaited:
@@ -259,7 +259,7 @@ internal sealed class FencingGracePeriod(ManagerView view)
 
         // A long timer that fires before the deadline has been superseded by an extension.
         _isLongGraceOver |= lasted.IsPatienceOver && now >= _graceDeadline;
-        if (!IsRegrouping || !_isLongGraceOver || !view.IsQuorate) return false;
+        if (!IsRegrouping || !_isLongGraceOver || !view.MayAct) return false;
         IsRegrouping = false;
         return true;
     }
@@ -273,8 +273,8 @@ internal sealed class FencingGracePeriod(ManagerView view)
         // Trust only members: a degraded non-member may keep reporting that it hears a dead node.
         Invariant.That(connectivity.Self == view.Self);
         var heard = connectivity.HeardBy(view.Members);
-        var heardAgain = heard - _heard;
-        _heard = heard;
+        var heardAgain = heard - _heardNodes;
+        _heardNodes = heard;
         _connectivity = connectivity;
         return ExtendGrace(now, GraceExpired & heardAgain, effects);
     }
@@ -283,20 +283,21 @@ internal sealed class FencingGracePeriod(ManagerView view)
     /// Gives the expired nodes that are heard a new grace period, because this node's own disk has delayed a view.
     /// Returns true if there are any.
     /// </summary>
-    private bool OnAgreementHeldUp(Instant now, Effects effects) => ExtendGrace(now, GraceExpired & _heard, effects);
+    private bool OnViewDelayedByOwnDisk(Instant now, Effects effects) =>
+        ExtendGrace(now, GraceExpired & _heardNodes, effects);
 
     /// <summary>Recomputes <see cref="GraceExpired"/>. Returns true if it has changed.</summary>
     public bool UpdateGraceExpired()
     {
         // Decide nothing without quorum. An isolated node has lost all others, and when it is back it could not tell
         // which of them are really gone.
-        if (!_isShortGraceOver || !view.IsQuorate || view.Current is null) return false;
+        if (!_isShortGraceOver || !view.MayAct || view.Current is null) return false;
         var lost = view.Configuration.AllNodes - view.Members - _restarting - _dismissed;
-        var areAllAlreadyMissed = GraceExpired.Contains(lost);
-        if (areAllAlreadyMissed) return false;
+        var haveAllExpired = GraceExpired.Contains(lost);
+        if (haveAllExpired) return false;
 
         // A node in Returning is heard again, though not yet for long enough to count among the heard nodes.
-        var silent = lost - _heard - (_connectivity?.Returning ?? NodeSet.Empty);
+        var silent = lost - _heardNodes - (_connectivity?.Returning ?? NodeSet.Empty);
 
         // After the short grace period only the silent nodes expire. After the long one, all lost nodes do.
         var isWaitOver = _isLongGraceOver && !IsAnyMemberInNewerView();
@@ -331,7 +332,7 @@ internal sealed class FencingGracePeriod(ManagerView view)
     {
         GraceExpired -= nodes;
         Invariant.That(!nodes.Overlaps(view.Members));
-        Invariant.That(_heard.Contains(nodes)); // A silent node is not waited for.
+        Invariant.That(_heardNodes.Contains(nodes)); // A silent node is not waited for.
         if (nodes.IsEmpty || view.Current is null) return false;
         _isLongGraceOver = false;
         _graceDeadline = now + view.Configuration.Timing.Patience;

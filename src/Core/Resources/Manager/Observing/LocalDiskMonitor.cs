@@ -38,7 +38,7 @@ internal sealed class LocalDiskMonitor
     public DiskLevel Level { get; private set; }
 
     /// <summary>The warning about this node's disk; null while the disk has room.</summary>
-    public Finding? Shortage => (Level, _lastMeasurement) switch
+    public Finding? ShortageWarning => (Level, _lastMeasurement) switch
     {
         (DiskLevel.Roomy, _) or (_, null) => null,
         (DiskLevel.Low, { } last) => LowSpaceFinding.Of(last.Describe()),
@@ -60,11 +60,12 @@ internal sealed class LocalDiskMonitor
     {
         // Rely on a peer with a full disk only if its index is lower than this node's. Otherwise two nodes with full
         // disks could rely on each other, and both leave.
-        var fullWithHigherIndex = nodesWithFullDisk - NodeSet.FirstNodes(view.Self.Index);
-        var remaining = view.Members - view.Self - fullWithHigherIndex;
+        var fullPeersWithHigherIndex = nodesWithFullDisk - NodeSet.FirstNodes(view.Self.Index);
+        var remaining = view.Members - view.Self - fullPeersWithHigherIndex;
         // At least one remaining node must not be in standby, and the remaining nodes must keep the quorum.
-        return view.IsQuorate && !nodesInStandby.Contains(remaining)
-            && view.Quorum.WouldHaveQuorumAfterLeave(view.Configuration, remaining & view.Configuration.MemberNodes);
+        return view.MayAct && !nodesInStandby.Contains(remaining)
+            && view.QuorumForecast
+                .WouldHaveQuorumAfterLeave(view.Configuration, remaining & view.Configuration.MemberNodes);
     }
 
     /// <summary>Handles the timer that gave the peers time to measure their disks, unless the timer is stale.</summary>
@@ -81,7 +82,7 @@ internal sealed class LocalDiskMonitor
         Level = measured.GetLevel(Level);
         _lastMeasurement = measured;
         var hasChanged = Level != previousLevel || measured.HasReserve != hadReserve;
-        if (hasChanged) effects.Raise(new DiskJudged(Level, Shortage?.Text ?? ""));
+        if (hasChanged) effects.Raise(new DiskJudged(Level, ShortageWarning?.Text ?? ""));
         var hasJustFilled = Level == DiskLevel.Full && previousLevel != DiskLevel.Full;
         if (!hasJustFilled) return;
         _havePeersMeasured = false;

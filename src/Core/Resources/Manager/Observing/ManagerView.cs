@@ -37,7 +37,7 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
     public QuorumDecided? LastQuorumDecision { get; private set; }
 
     /// <summary>The quorum rules and witness contacts, from which the effect of a departure is predicted.</summary>
-    public QuorumForecast Quorum { get; private set; }
+    public QuorumForecast QuorumForecast { get; private set; }
 
     /// <summary>What fencing knows about the nodes outside the view, such as which of them are off.</summary>
     public AbsentNodeTracker AbsentNodes { get; } = new();
@@ -56,13 +56,13 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
     public NodeId Coordinator => Current?.Coordinator ?? self;
 
     /// <summary>The view may act: it has quorum, or <c>no-quorum-policy</c> says that none is needed.</summary>
-    public bool IsQuorate { get; private set; }
+    public bool MayAct { get; private set; }
 
     /// <summary>Whether this node is the oldest member, to which the others report even without quorum.</summary>
     public bool IsHead => Current is not null && Current.Coordinator == self;
 
     /// <summary>Whether this node heads a view that may act, and therefore plans for the cluster.</summary>
-    public bool IsCoordinator => IsQuorate && IsHead;
+    public bool IsCoordinator => MayAct && IsHead;
 
     public NodeSet Members => Current?.Nodes ?? NodeSet.Empty;
 
@@ -79,7 +79,7 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
         {
             // On the head, no member counts as reaching the witness until a WitnessReached event says so. The other
             // members use null, which means unknown.
-            Quorum = new(
+            QuorumForecast = new(
                 ViewQuorum.ForView(Current, configuration), MembersReachingWitness: IsHead ? NodeSet.Empty : null);
 
             // A view can be outdated from its start, if an administrator has changed the votes again while it formed.
@@ -87,7 +87,7 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
             var hasVotesHash = Current.Votes != 0;
             IsOutdated = hasVotesHash && !HasValidVotes(Current);
         }
-        IsQuorate = Authority.MayManage(decided.Quorate, configuration);
+        MayAct = Authority.MayManage(decided.Quorate, configuration);
         return isNewView;
     }
 
@@ -96,12 +96,13 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
     /// </summary>
     public bool UpdateQuorumForecast(Event @event)
     {
-        var before = Quorum;
+        var before = QuorumForecast;
         if (@event is ElectorateEstablished established && established.View == Id)
-            Quorum = Quorum with { Rules = Quorum.Rules?.WithEstablished(established.Electorate) };
+            QuorumForecast =
+                QuorumForecast with { Rules = QuorumForecast.Rules?.WithEstablished(established.Electorate) };
         if (@event is WitnessReached reached && reached.View == Id)
-            Quorum = Quorum with { MembersReachingWitness = reached.By };
-        return Quorum != before;
+            QuorumForecast = QuorumForecast with { MembersReachingWitness = reached.By };
+        return QuorumForecast != before;
     }
 
     /// <summary>Switches to a new configuration, and decides whether the current view remains valid under it.</summary>

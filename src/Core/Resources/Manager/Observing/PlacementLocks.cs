@@ -80,7 +80,7 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
     {
         Invariant.That(situation.Quorate);
         // Decide only with full knowledge: the replicated state, and a report from every member.
-        if (!situation.KnowsState || situation.Reported != situation.Members) return;
+        if (!situation.IsStateCurrent || situation.Reported != situation.Members) return;
         for (var i = 0; i < configuration.Groups.Count; i++)
         {
             if (PlacementLock.FindMissingLock(configuration.Groups[i], situation) is not { } missing) continue;

@@ -59,7 +59,7 @@ internal sealed class StateCurrencyTracker(ManagerView view)
     /// <summary>
     /// The members that had not caught up when the timeout expired. <see cref="StaleStatePolicy"/> applies to them.
     /// </summary>
-    public NodeSet CatchingUp =>
+    public NodeSet MembersCatchingUp =>
         _timedOutInView == view.Id && _lastCurrentNotice?.View == view.Id ? _lastCurrentNotice.CatchingUp : default;
 
     public void OnQuorumDecided(QuorumDecided decided, Effects effects)
@@ -68,7 +68,7 @@ internal sealed class StateCurrencyTracker(ManagerView view)
         // An electorate has its own rules for a pair, so this applies only to a view without one (Rules is null).
         var isAloneInPairWithoutFencing =
             PairRules.IsHalfOfPair(cluster, view.Members) && !cluster.Properties.FencingEnabled
-                && view.Quorum.Rules is null;
+                && view.QuorumForecast.Rules is null;
         _lacksMajority = !decided.Quorate || isAloneInPairWithoutFencing;
         // Only the coordinator waits for the state. It starts the timeout once in each view.
         if (!view.IsCoordinator || _timerStartedInView == view.Id || decided.View.Level < FeatureLevel.ReplicatedState)
@@ -109,7 +109,7 @@ internal sealed class StateCurrencyTracker(ManagerView view)
         // This node's copy is current, but members that have just joined may have attribute changes that it lacks. Wait
         // for those until the timeout, and only if placement depends on attributes.
         if (_lastCurrentNotice.HaveJoinersCaughtUp || isOverdue) return StateFreshness.Current;
-        var readsAttributes = SchedulerModel.GetOrCreate(view.Configuration).Stale.ReadsAttributes;
+        var readsAttributes = SchedulerModel.GetOrCreate(view.Configuration).StalePolicy.ReadsAttributes;
         return readsAttributes ? StateFreshness.Awaited : StateFreshness.Current;
     }
 }

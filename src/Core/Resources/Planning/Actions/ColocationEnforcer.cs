@@ -79,7 +79,7 @@ internal sealed class ColocationEnforcer(ClusterState state, ActionGraph graph, 
         if (colocation.Score <= 0) return false;
         return FollowsUnmanagedMember(dependent)
             || colocation.PrimaryRole == Role.Promoted
-            || colocation is { Dependent.Clone: not null, Primary.Clone: not null };
+            || colocation is { Dependent.CloneSettings: not null, Primary.CloneSettings: not null };
     }
 
     private static bool FollowsUnmanagedMember(Instance instance) =>

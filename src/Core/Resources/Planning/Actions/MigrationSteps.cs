@@ -55,9 +55,9 @@ internal sealed class MigrationSteps(ActionGraph graph)
         Invariant.That(steps.Start is not null);
         foreach (var stop in steps.Stops)
             // NeedsFirst marks a link whose later action cannot run without the earlier one, which is the stop.
-            foreach (var (then, link) in stop.Successors)
-                if ((link & Link.NeedsFirst) != 0 && then is { IsPlanned: true, Action: AgentAction.Demote }
-                    && then.Instance != steps.Instance)
+            foreach (var (successor, link) in stop.Successors)
+                if ((link & Link.NeedsFirst) != 0 && successor is { IsPlanned: true, Action: AgentAction.Demote }
+                    && successor.Instance != steps.Instance)
                     return true;
         return false;
     }

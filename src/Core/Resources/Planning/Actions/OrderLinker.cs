@@ -155,12 +155,13 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
         { Kind: OrderKind.Mandatory, Symmetrical: true } => MandatoryLink,
         // Pacemaker enforces the clone-min of a cloned primitive even for an optional or one-way order.
         _ when state.HasQuirk(Quirk.CloneMinIsStrict)
-            && first is { Clone.Min: > 0, Children: [{ IsPrimitive: true }, ..] } => Link.NeedsFirst,
+            && first is { CloneSettings.Min: > 0, Children: [{ IsPrimitive: true }, ..] } => Link.NeedsFirst,
         // In Pacemaker, a one-way (not symmetrical) mandatory order restarts nothing.
         { Kind: OrderKind.Mandatory } when state.HasQuirk(Quirk.OneWayOrdersAreWeak) => Link.NeedsFirstToAct,
         { Kind: OrderKind.Optional } when then.Meta["restart-type"] == "restart" => Link.RequiresThen,
         // In Ocf, a one-way mandatory order restarts its follower, unless the follower is a clone.
-        { Kind: OrderKind.Mandatory } => Link.NeedsFirstToAct | (then.Clone is null ? Link.RequiresThen : Link.Order),
+        { Kind: OrderKind.Mandatory } =>
+            Link.NeedsFirstToAct | (then.CloneSettings is null ? Link.RequiresThen : Link.Order),
         _ => Link.Order,
     };
 
@@ -186,14 +187,15 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
             then = thenTask is "start" or "stop" ? then.Children[0] : then.Children[^1];
         var isStartOrPromote = firstTask is "start" or "promote";
         // An interleaved clone follows the start or promotion of a clone that has no clone-min.
-        if (first.Clone is { Min: 0 } && then.Clone is { IsInterleaved: true } && isStartOrPromote && requiresAll)
+        if (first.CloneSettings is { Min: 0 } && then.CloneSettings is { IsInterleaved: true } && isStartOrPromote
+            && requiresAll)
         {
             LinkInterleavedClones(first, firstTask, then, thenTask, link);
             return;
         }
 
         // A clone follows the stop or demotion of an interleaved clone.
-        if (first.Clone is { IsInterleaved: true } && then.Clone is not null && !isStartOrPromote)
+        if (first.CloneSettings is { IsInterleaved: true } && then.CloneSettings is not null && !isStartOrPromote)
         {
             LinkClonesPerNode(first, firstTask, then, thenTask, link);
             return;
@@ -206,11 +208,11 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
             return;
         }
 
-        if (first.Clone is null || !isStartOrPromote)
+        if (first.CloneSettings is null || !isStartOrPromote)
         {
             // If the first resource is a clone, the task is its stop or demotion. Drop NeedsFirst then, so that one
             // instance that cannot be stopped does not hold up what is ordered with the whole clone.
-            LinkSteps(first, firstTask, then, thenTask, first.Clone is null ? link : link & ~Link.NeedsFirst);
+            LinkSteps(first, firstTask, then, thenTask, first.CloneSettings is null ? link : link & ~Link.NeedsFirst);
             return;
         }
 
@@ -225,14 +227,16 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
     private void LinkThroughGate(
         Instance first, string firstTask, Instance then, string thenTask, Link link, bool requiresAll)
     {
-        Invariant.That(first.Clone is not null);
+        Invariant.That(first.CloneSettings is not null);
         var minInstances =
-            state.HasQuirk(Quirk.CloneMinIsStrict) ? first.Clone.Min : Math.Min(first.Clone.Min, first.Clone.Max);
+            state.HasQuirk(Quirk.CloneMinIsStrict)
+                ? first.CloneSettings.Min
+                : Math.Min(first.CloneSettings.Min, first.CloneSettings.Max);
         var gate =
             graph.Add("running", first, node: null, isRequired: false, minPredecessors: Math.Max(1, minInstances));
         // With require-all, a follower that is a clone restarts, through the gate, whenever any instance of the first
         // clone starts. Any other follower restarts only with the instance on its own node (see the last loop).
-        var gateLink = then.Clone is null || !requiresAll ? Link.Order : Link.RequiresThen;
+        var gateLink = then.CloneSettings is null || !requiresAll ? Link.Order : Link.RequiresThen;
         // A group runs once its last member does.
         foreach (var primitive in first.Children.Select(child => child.Primitives[^1]))
             foreach (var action in GetSteps(primitive).GetStepsForTask(firstTask))
@@ -241,7 +245,7 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
             foreach (var action in GetSteps(primitive).GetStepsForTask(thenTask))
             {
                 ClusterAction.Connect(gate, action, link);
-                if (then.Clone is null && requiresAll && !action.IsRequired)
+                if (then.CloneSettings is null && requiresAll && !action.IsRequired)
                     LinkToInstanceOnSameNode(first, firstTask, action, link & Link.RequiresThen);
             }
     }
@@ -260,7 +264,7 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
     /// </summary>
     private void LinkToInstanceOnSameNode(Instance clone, string task, ClusterAction then, Link link)
     {
-        Invariant.That(clone.Clone is not null);
+        Invariant.That(clone.CloneSettings is not null);
         foreach (var each in clone.Primitives)
             if (GetSteps(each).Node == then.Node)
                 foreach (var action in GetSteps(each).GetStepsForTask(task))
@@ -273,7 +277,7 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
     /// </summary>
     private void LinkInterleavedClones(Instance first, string firstTask, Instance then, string thenTask, Link link)
     {
-        Invariant.That(first.Clone is not null && then.Clone is not null);
+        Invariant.That(first.CloneSettings is not null && then.CloneSettings is not null);
         foreach (var follower in then.Children)
         {
             var node = GetSteps(follower.Primitives[0]).Node;
@@ -298,11 +302,12 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
     private void LinkStopsOrDemotions(Instance user, string userTask, Instance provider, string providerTask, Link link)
     {
         var hasRemainingInstance =
-            provider.Clone is not null && provider.Children.Select(each => each.Primitives[^1]).Any(KeepsRole);
+            provider.CloneSettings is not null
+                && provider.Children.Select(each => each.Primitives[^1]).Any(StaysInRole);
         LinkSteps(user, userTask, provider, providerTask, link, blocksOtherNodes: !hasRemainingInstance);
 
         // Whether an instance of the provider stays where it is, in the role that the task would end.
-        bool KeepsRole(Instance instance) => instance is { Target: { } node, IsFailed: false }
+        bool StaysInRole(Instance instance) => instance is { Target: { } node, IsFailed: false }
             && (providerTask == "stop"
                 ? instance.RunningOn.Contains(node)
                 : instance.NextRole == Role.Promoted && instance.PromotedOn.Contains(node));
@@ -314,7 +319,7 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
     /// </summary>
     private void LinkClonesPerNode(Instance first, string firstTask, Instance then, string thenTask, Link link)
     {
-        Invariant.That(first.Clone is not null && then.Clone is not null);
+        Invariant.That(first.CloneSettings is not null && then.CloneSettings is not null);
         foreach (var earlier in first.Primitives.SelectMany(each => GetSteps(each).GetStepsForTask(firstTask)))
             foreach (var later in then.Primitives.SelectMany(each => GetSteps(each).GetStepsForTask(thenTask)))
                 if (earlier.Node == later.Node)

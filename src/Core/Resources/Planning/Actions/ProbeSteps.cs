@@ -52,7 +52,7 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
 
     private void AddProbes(Instance resource, Node node)
     {
-        if (resource.Clone is { IsUnique: false })
+        if (resource.CloneSettings is { IsUnique: false })
         {
             AddAnonymousCloneProbes(resource, node);
             return;
@@ -118,7 +118,7 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
     private void ForbidOnJoiningNode(ClusterAction probe, Instance instance)
     {
         graph.Forbid(probe, "the node is still joining");
-        if (instance.EnclosingClone is not { Clone: { } settings } clone) return;
+        if (instance.EnclosingClone is not { CloneSettings: { } settings } clone) return;
         // Any instance may be active on the joining node. So make the starts of the other instances (the peers) depend
         // on this impossible probe. That forbids their starts, and even stops the peers that are running.
         // The peers may run all the same in two cases:

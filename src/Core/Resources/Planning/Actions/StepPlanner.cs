@@ -136,7 +136,7 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         // Pacemaker also restarts a resource that is only inferred to run where a migration must have left it.
         if (instance.IsOnlyInferred && state.HasQuirk(Quirk.DoubtfulCopyRestarts)) return true;
         // A resource that is found promoted, but is not in a promotable clone, is restarted.
-        return instance.Role == Role.Promoted && instance.EnclosingClone is not { Clone.IsPromotable: true };
+        return instance.Role == Role.Promoted && instance.EnclosingClone is not { CloneSettings.IsPromotable: true };
     }
 
     private static string GetStopReason(Change parameterChange, bool needsRestart, Node? target)
@@ -205,7 +205,8 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
             QuorumPolicy.Ignore => null,
             QuorumPolicy.Freeze when staysOnNode || instance.IsActive => null,
             QuorumPolicy.Freeze => "quorum freeze",
-            QuorumPolicy.Demote when instance is { IsActive: true, EnclosingClone.Clone.IsPromotable: true } => null,
+            QuorumPolicy.Demote when instance is { IsActive: true, EnclosingClone.CloneSettings.IsPromotable: true } =>
+                null,
             _ => "no quorum",
         };
     }
@@ -220,7 +221,7 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
     /// <summary>Adds the promotion of an instance of a promotable clone, and requires any needed demotion.</summary>
     private void AddPromotion(Instance instance, bool mustStop, bool staysOnNode, ResourceSteps steps)
     {
-        if (instance.EnclosingClone is not { Clone.IsPromotable: true }) return;
+        if (instance.EnclosingClone is not { CloneSettings.IsPromotable: true }) return;
         var shouldBePromoted = instance.NextRole == Role.Promoted;
         var isAlreadyPromoted = staysOnNode && instance.Role == Role.Promoted;
         var isRequired = shouldBePromoted && (mustStop || !isAlreadyPromoted);

@@ -72,7 +72,7 @@ internal sealed class Transition
     /// <returns>True if the resource is a clone whose limit is filled in that way.</returns>
     private bool ForbidExcessPromotions(Instance resource)
     {
-        if (resource.Clone is not { IsPromotable: true } clone) return false;
+        if (resource.CloneSettings is not { IsPromotable: true } clone) return false;
         // One impossible demotion for each instance that has any.
         var impossibleDemotions = resource.Children
             .Select(each => Steps.GetSteps(each.Primitives[0]))
@@ -89,11 +89,11 @@ internal sealed class Transition
     public Node[] GetFinalActiveNodes(Instance instance)
     {
         var steps = Steps.GetSteps(instance);
-        var nodes = Array.FindAll(
+        var remainingNodes = Array.FindAll(
             instance.RunningOn, node => !Fencing.WillFence(node) && steps.FindStopOn(node) is not { IsPlanned: true });
-        if (steps.Start is not { IsPlanned: true, Node: { } startNode }) return nodes;
+        if (steps.Start is not { IsPlanned: true, Node: { } startNode }) return remainingNodes;
         // A resource that is started must run nowhere else, or two copies could corrupt its data.
-        Invariant.That(nodes is [] || (nodes is [var only] && only == startNode));
+        Invariant.That(remainingNodes is [] || (remainingNodes is [var only] && only == startNode));
         return [startNode];
     }
 

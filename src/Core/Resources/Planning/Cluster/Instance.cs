@@ -53,7 +53,7 @@ internal sealed class Instance(
     public Values Meta { get; init; }
 
     /// <summary>The clone settings; null unless this is a clone.</summary>
-    public CloneSettings? Clone { get; } = settings.CloneSettings;
+    public CloneSettings? CloneSettings { get; } = settings.CloneSettings;
 
     /// <summary>The instance number within the enclosing clone; -1 outside of clones.</summary>
     public int Number { get; init; } = -1;
@@ -202,13 +202,13 @@ internal sealed class Instance(
     public bool IsActive => RunningOn.Length > 0;
 
     /// <summary>The role in which the resource starts.</summary>
-    public Role ActiveRole => EnclosingClone is { Clone.IsPromotable: true } ? Role.Unpromoted : Role.Started;
+    public Role ActiveRole => EnclosingClone is { CloneSettings.IsPromotable: true } ? Role.Unpromoted : Role.Started;
 
     /// <summary>The outermost clone, group or bundle; itself if it stands alone.</summary>
     public Instance Root => Parent?.Root ?? this;
 
     /// <summary>The clone of which this is an instance, or a part of one.</summary>
-    public Instance? EnclosingClone { get; } = parent?.Clone is null ? parent?.EnclosingClone : parent;
+    public Instance? EnclosingClone { get; } = parent?.CloneSettings is null ? parent?.EnclosingClone : parent;
 
     /// <summary>All primitives inside, or itself.</summary>
     public Instance[] Primitives => _primitives ??= IsPrimitive ? [this] : FlattenToPrimitives(Children);
@@ -333,7 +333,7 @@ internal sealed class Instance(
     /// </summary>
     public string GetActionId(Node? node)
     {
-        if (EnclosingClone is not { Clone.IsUnique: false } clone || node is null) return Id;
+        if (EnclosingClone is not { CloneSettings.IsUnique: false } clone || node is null) return Id;
         Invariant.That(clone != this);
         return RecordedId ?? (clone.HasUnnumberedRecords ? Definition.Id : Id);
     }

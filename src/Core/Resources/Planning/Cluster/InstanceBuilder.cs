@@ -31,7 +31,7 @@ internal sealed class InstanceBuilder(ClusterState state)
     /// <summary>Adds an orphan instance to a clone, for a running copy beyond the configured number.</summary>
     private Instance AddOrphan(Instance clone, int number)
     {
-        Invariant.That(clone.Clone is not null);
+        Invariant.That(clone.CloneSettings is not null);
         var instance = Build(clone.Definition.Children[0], clone, number, isOrphan: true);
         clone.AddChildren(instance);
         return instance;
@@ -64,7 +64,7 @@ internal sealed class InstanceBuilder(ClusterState state)
     /// </summary>
     public Instance? MatchAnonymousInstance(Instance clone, string definitionId, Node node, bool isActive)
     {
-        Invariant.That(clone.Clone is { IsUnique: false });
+        Invariant.That(clone.CloneSettings is { IsUnique: false });
         var instanceOnNode = Array.Find(clone.Children, child => child.Primitives.Any(each => each.BundleNode == node))
             ?? Array.Find(clone.Children, child => child.Primitives.Any(each => each.RunningOn.Contains(node)));
         if (instanceOnNode is not null && !GetPrimitive(instanceOnNode, definitionId).RunningOn.Contains(node))
@@ -93,7 +93,7 @@ internal sealed class InstanceBuilder(ClusterState state)
         // of a bundle and the named instances of a clone do.
         var isOutsideClones = number < 0;
         var isPartOfReplica = parent?.Root.Kind == ResourceKind.Bundle && definition.IsImplied;
-        var enclosingCloneSettings = parent?.Clone ?? parent?.EnclosingClone?.Clone;
+        var enclosingCloneSettings = parent?.CloneSettings ?? parent?.EnclosingClone?.CloneSettings;
         var hasOwnId = isOutsideClones || isPartOfReplica || enclosingCloneSettings is { HasNamedInstances: true };
         var id = hasOwnId ? definition.Id : definition.Id + ":" + number.ToString(CultureInfo.InvariantCulture);
         var instance = new Instance(definition, id, parent, settings, NodeCount)
@@ -106,15 +106,15 @@ internal sealed class InstanceBuilder(ClusterState state)
             IsManaged = settings.IsManaged != false && !state.Options.Maintenance && !state.LacksFencing,
         };
         state.Register(instance);
-        if (instance.Clone is { } clone)
+        if (instance.CloneSettings is { } clone)
         {
             // Even a clone with a maximum of zero gets one instance, an orphan, so that the status lists its resource.
             var instances = new Instance[Math.Max(1, clone.Max)];
             for (var instanceNumber = 0; instanceNumber < instances.Length; instanceNumber++)
             {
                 // A clone has either one child definition for all its instances, or one for each.
-                var inner = definition.Children[Math.Min(instanceNumber, definition.Children.Count - 1)];
-                instances[instanceNumber] = Build(inner, instance, instanceNumber, isOrphan: clone.Max == 0);
+                var childDefinition = definition.Children[Math.Min(instanceNumber, definition.Children.Count - 1)];
+                instances[instanceNumber] = Build(childDefinition, instance, instanceNumber, isOrphan: clone.Max == 0);
             }
 
             instance.AddChildren(instances);

@@ -95,7 +95,9 @@ internal readonly struct DynamicScoreBuilder(
             new DynamicScore(group.Index, member, nodes, Score.MinusInfinity, Role.Unknown, new(reasonKind, subject)));
     }
 
-    /// <summary>Adds all bans of the group: first those that concern it as a whole, then those of its resources.</summary>
+    /// <summary>
+    /// Adds all bans of the group: first those that concern it as a whole, then those of its resources.
+    /// </summary>
     private void AddBans(ResourceGroup group)
     {
         var table = situation.Table;
@@ -114,7 +116,7 @@ internal readonly struct DynamicScoreBuilder(
 
         // Do not start the group on a remote node that is about to stop its resources.
         var nodesWhereStopped = table.In(group.Members[0].Index, ResourceState.Stopped);
-        AddBan(group, FindRemotesLeavingWithLastMember() & nodesWhereStopped, ReasonKind.Leaving);
+        AddBan(group, FindRemoteNodesAboutToStop() & nodesWhereStopped, ReasonKind.Leaving);
 
         // Collect the nodes on which the group is blocked; they are exempt from the bans below. A blocked resource
         // cannot leave its node, so a ban would only push away the resources that it follows. A node on which the
@@ -129,7 +131,8 @@ internal readonly struct DynamicScoreBuilder(
         AddBan(group, MigrationLimits.FindForbiddenNodes(group, situation) - nodesWhereBlocked, ReasonKind.Migration);
         // Do not start the group on a member whose attributes may still be those of its previous boot.
         var catchingUp = situation.CatchingUp & nodesWhereStopped;
-        if (model.Stale.NeedsCurrentState(group)) AddBan(group, catchingUp - nodesWhereBlocked, ReasonKind.StaleState);
+        if (model.StalePolicy.NeedsCurrentState(group))
+            AddBan(group, catchingUp - nodesWhereBlocked, ReasonKind.StaleState);
         AddResourceBans(group, nodesWhereBlocked);
     }
 
@@ -174,7 +177,7 @@ internal readonly struct DynamicScoreBuilder(
     /// Returns the remote nodes that will stop their resources because all members are leaving; empty if a member stays
     /// (scenario the-last-member-moves-no-resource-to-a-remote-node-that-leaves).
     /// </summary>
-    private NodeSet FindRemotesLeavingWithLastMember()
+    private NodeSet FindRemoteNodesAboutToStop()
     {
         var cluster = situation.Configuration;
         var areAllMembersLeaving = situation.Leaving.Contains(situation.Members & cluster.MemberNodes);
@@ -219,7 +222,7 @@ internal readonly struct DynamicScoreBuilder(
         var harmlessDetachedNodes = losses.Spared & situation.Detached.GetNodesWithAllStopped(group.Members);
         var lost = losses.NotKnownOff - harmlessDetachedNodes;
         // LacksAttributes means protocol level 1, which has no node attributes to wait for.
-        var awaitsAttributes = !situation.KnowsState && !situation.LacksAttributes;
+        var awaitsAttributes = !situation.IsStateCurrent && !situation.LacksAttributes;
         if (lost.IsEmpty && !awaitsAttributes) return NodeSet.Empty;
         // Pin only an active group. A stopped one would start on its last node, and be stopped again for the better one
         // (scenario a-stopped-resource-starts-at-its-best-place-during-a-fencing).

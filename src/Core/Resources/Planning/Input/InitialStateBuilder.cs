@@ -36,8 +36,8 @@ internal sealed class InitialStateBuilder
 
         // Add broken instances of a clone in a second pass, so that they get the highest numbers, which are the first
         // to be stopped (scenario a-failed-probe-does-not-displace-a-healthy-instance).
-        AddCopies(firstInstances, isSecondPass: false);
-        AddCopies(firstInstances, isSecondPass: true);
+        AddCopies(firstInstances, isBrokenClonePass: false);
+        AddCopies(firstInstances, isBrokenClonePass: true);
         // A half-done migration also counts as running on its target. Add the targets only now, because AddCopies
         // matches instances by the nodes on which they run, and would mistake the target for the instance's own node.
         foreach (var instance in State.Primitives)
@@ -50,7 +50,7 @@ internal sealed class InitialStateBuilder
     public Node GetNode(NodeId node) => _nodes[node.Index];
 
     /// <summary>Applies the broken copies of clones in the second pass, and all other copies in the first.</summary>
-    private void AddCopies(Instance[] firstInstances, bool isSecondPass)
+    private void AddCopies(Instance[] firstInstances, bool isBrokenClonePass)
     {
         foreach (var node in _input.Model.Cluster.AllNodes)
         {
@@ -58,7 +58,7 @@ internal sealed class InitialStateBuilder
             for (var i = 0; i < firstInstances.Length; i++)
             {
                 var isBrokenCloneInstance = _input[i, node].IsBroken && firstInstances[i].EnclosingClone is not null;
-                if (isBrokenCloneInstance == isSecondPass) Add(firstInstances[i], GetNode(node), _input[i, node]);
+                if (isBrokenCloneInstance == isBrokenClonePass) Add(firstInstances[i], GetNode(node), _input[i, node]);
             }
         }
     }
@@ -81,7 +81,7 @@ internal sealed class InitialStateBuilder
     private void Add(Instance instance, Node node, Copy copy)
     {
         if (copy.State == CopyState.Unknown) return;
-        if (instance.EnclosingClone is { Clone.IsUnique: false } clone)
+        if (instance.EnclosingClone is { CloneSettings.IsUnique: false } clone)
         {
             // The instances of an anonymous clone are interchangeable, so choose the one that stands for this node.
             var isActive = copy.State != CopyState.Stopped;

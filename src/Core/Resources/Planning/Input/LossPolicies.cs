@@ -51,19 +51,19 @@ internal static class LossPolicies
     private static bool HasOnlyFailedProbes(TicketConstraint ticket, in Situation situation)
     {
         var cluster = situation.Configuration;
-        var hasFailed = false;
+        var hasFailedProbe = false;
         var groupIndex = cluster.FindGroupWith(ticket.Resource);
         // The status table has no entry for a node that has detached, and that node may really run the group.
         if (groupIndex < 0 || !situation.AbsentDetached.IsEmpty) return false;
-        foreach (var member in cluster.Groups[groupIndex].Members)
+        foreach (var resource in cluster.Groups[groupIndex].Members)
         foreach (var node in situation.Members)
         {
-            var status = situation.Table[node, member.Index];
+            var status = situation.Table[node, resource.Index];
             if (status.State == ResourceState.Stopped) continue;
             if (status is not { State: ResourceState.Failed or ResourceState.Stopping, FailCount: 0 }) return false;
-            hasFailed = true;
+            hasFailedProbe = true;
         }
 
-        return hasFailed;
+        return hasFailedProbe;
     }
 }

@@ -16,10 +16,11 @@ internal static class MigrationLimits
         var table = situation.Table;
         for (var i = 1; i < group.Members.Count && group.Members[i].AllowsMigration; i++)
         {
-            var previousMember = group.Members[i - 1].Index;
+            var previousMemberIndex = group.Members[i - 1].Index;
             // Departing means that the member is being migrated away from the node, and Departed that it has been.
-            var activeNodes = table.RunningOn(previousMember) | table.In(previousMember, ResourceState.Departing)
-                | table.In(previousMember, ResourceState.Departed);
+            var activeNodes =
+                table.RunningOn(previousMemberIndex) | table.In(previousMemberIndex, ResourceState.Departing)
+                    | table.In(previousMemberIndex, ResourceState.Departed);
             if (activeNodes.IsEmpty) return false;
         }
 
@@ -36,11 +37,12 @@ internal static class MigrationLimits
         if (group is not { Members: [{ AllowsMigration: true }, _, ..] }) return NodeSet.Empty;
         Invariant.That(group.CloneOptions is null); // The instances of a clone are legitimately on many nodes.
         var table = situation.Table;
-        var used = NodeSet.Empty;
+        var occupiedNodes = NodeSet.Empty;
         foreach (var member in group.Members)
-            used |= table.In(member.Index, ResourceState.Started) | table.In(member.Index, ResourceState.Departing)
-                | table.In(member.Index, ResourceState.Departed);
-        var isSpread = (used & situation.Members).Count > 1;
-        return isSpread ? situation.Members - used : NodeSet.Empty;
+            occupiedNodes |=
+                table.In(member.Index, ResourceState.Started) | table.In(member.Index, ResourceState.Departing)
+                    | table.In(member.Index, ResourceState.Departed);
+        var isSpread = (occupiedNodes & situation.Members).Count > 1;
+        return isSpread ? situation.Members - occupiedNodes : NodeSet.Empty;
     }
 }

@@ -54,7 +54,7 @@ internal sealed class PlanningInput
     // The state of each resource on each node, at the index (resource * number of nodes + node).
     private Copy[] _copies;
 
-    public PlanningInput(SchedulerModel model, in Situation situation, LostNodes losses)
+    public PlanningInput(SchedulerModel model, in Situation situation, LostNodes lostNodes)
     {
         // Every member must have reported its resources, or placement would overlook them.
         Invariant.That(situation.Quorate && situation.Reported == situation.Members);
@@ -69,11 +69,11 @@ internal sealed class PlanningInput
 
         // A detached node whose resources are known counts as one under maintenance, so that what depends on its
         // resources keeps running.
-        var detached = losses.Spared & situation.Detached.NodesWithKnownResources;
+        var detached = lostNodes.Spared & situation.Detached.NodesWithKnownResources;
         foreach (var node in cluster.AllNodes)
         {
             if (situation.Members.Contains(node))
-                Nodes[node.Index] = CreateNodeInput(situation, node, standbyByFailure, losses.Fence);
+                Nodes[node.Index] = CreateNodeInput(situation, node, standbyByFailure, lostNodes.Fence);
             else if (detached.Contains(node))
                 Nodes[node.Index] = new(
                     ReasonKind.Absent, IsPresent: true, IsUnderMaintenance: true, situation.Facts?[node.Index]);
@@ -85,18 +85,18 @@ internal sealed class PlanningInput
             foreach (var node in situation.Members | detached)
                 _copies[i * Nodes.Length + node.Index] = detached.Contains(node)
                     ? Copy.FromDetachedNode(situation.Detached, cluster.Resources[i], node)
-                    : Copy.FromMemberStatus(situation, cluster.Resources[i], node, losses.Fence.Contains(node));
+                    : Copy.FromMemberStatus(situation, cluster.Resources[i], node, lostNodes.Fence.Contains(node));
 
         // An orphan is a resource that still runs but is no longer configured. The resources that use it must end
         // before it stops, so they are marked for a restart.
-        foreach (var user in OrphanRules.GetRolesToStopFirst(situation, losses.Fence))
+        foreach (var user in OrphanRules.GetRolesToStopFirst(situation, lostNodes.Fence))
             foreach (var node in situation.Members)
             {
                 ref var copy = ref _copies[user.Resource * Nodes.Length + node.Index];
                 copy = copy.WithRestart(user.IsPromoted);
             }
 
-        var scoreBuilder = new DynamicScoreBuilder(model, situation, losses, DynamicScores);
+        var scoreBuilder = new DynamicScoreBuilder(model, situation, lostNodes, DynamicScores);
         foreach (var group in model.Groups)
         {
             Groups[group.Index] = CreateGroupInput(situation, group);

@@ -39,7 +39,7 @@ internal sealed class SchedulerModel
         Cluster = configuration;
         Groups = [.. configuration.Groups];
         _constraintNames = [.. Groups.Select(group => new[] { GetSchedulerName(group) })];
-        Definitions = [.. Groups.Select(Define)];
+        Definitions = [.. Groups.Select(CreateDefinition)];
         ComponentByResource = FindComponents();
         PrimariesByGroup = FindPrimaries(configuration);
         RulesReadScores =
@@ -51,7 +51,7 @@ internal sealed class SchedulerModel
         RoleRivals = FindRoleRivals(configuration);
         _groupByResource = [.. configuration.Groups.SelectMany(group => group.Members.Select(_ => group))];
         Input = BuildInput(configuration);
-        Stale = new StaleStatePolicy(configuration);
+        StalePolicy = new StaleStatePolicy(configuration);
         _disputedPolicy = new StaleStatePolicy(configuration, startsNothing: true);
         Restarts = new RestartOrder(configuration);
     }
@@ -62,11 +62,13 @@ internal sealed class SchedulerModel
     public SchedulerInput Input { get; }
 
     /// <summary>Decides what may run while the replicated state may be outdated.</summary>
-    public StaleStatePolicy Stale { get; }
+    public StaleStatePolicy StalePolicy { get; }
 
-    /// <summary>Returns <see cref="Stale"/>, or the policy that starts nothing if the state is disputed.</summary>
+    /// <summary>
+    /// Returns <see cref="StalePolicy"/>, or the policy that starts nothing if the state is disputed.
+    /// </summary>
     public StaleStatePolicy GetStalePolicy(in Situation situation) =>
-        situation.StateFreshness == StateFreshness.Disputed ? _disputedPolicy : Stale;
+        situation.StateFreshness == StateFreshness.Disputed ? _disputedPolicy : StalePolicy;
 
     public RestartOrder Restarts { get; }
 
@@ -284,12 +286,13 @@ internal sealed class SchedulerModel
         return groupIndex >= 0 ? GetSchedulerName(configuration.Groups[groupIndex]) : id;
     }
 
-    private static ResourceDefinition Define(ResourceGroup group)
+    private static ResourceDefinition CreateDefinition(ResourceGroup group)
     {
-        var members = group.Members.Select((member, i) => Define(member, group, group.GetMemberStickiness(i)));
+        var members =
+            group.Members.Select((member, i) => CreateDefinition(member, group, group.GetMemberStickiness(i)));
         // A resource that stands alone is configured as a group of one member with the same id.
         var isSingleResource = group.Members.Count == 1 && group.Members[0].Id == group.Id;
-        var outer = isSingleResource
+        var definition = isSingleResource
             ? members.First()
             : new ResourceDefinition(ResourceKind.Group, group.Id)
             {
@@ -298,9 +301,9 @@ internal sealed class SchedulerModel
                 Settings = new() { IsOrdered = true },
             };
         if (group.CloneOptions is { } clone)
-            outer = new ResourceDefinition(ResourceKind.Clone, GetSchedulerName(group))
+            definition = new ResourceDefinition(ResourceKind.Clone, GetSchedulerName(group))
             {
-                Children = [outer],
+                Children = [definition],
                 Settings = new()
                 {
                     IsOrdered = clone.IsOrdered ? true : null,
@@ -310,14 +313,14 @@ internal sealed class SchedulerModel
                     },
                 },
             };
-        return outer.WithSettings(settings => settings with
+        return definition.WithSettings(settings => settings with
         {
             TargetRole = group.StaysUnpromoted ? Role.Unpromoted : settings.TargetRole,
             Priority = group.Priority == 0 ? null : Score.Clamp(group.Priority),
         });
     }
 
-    private static ResourceDefinition Define(Resource resource, ResourceGroup group, int stickiness)
+    private static ResourceDefinition CreateDefinition(Resource resource, ResourceGroup group, int stickiness)
     {
         var (agentClass, provider, type) = SplitAgentName(resource.Agent);
         return new ResourceDefinition(ResourceKind.Primitive, resource.Id)
@@ -429,7 +432,7 @@ internal sealed class SchedulerModel
     {
         // By group: its direct primaries. A colocation with a clone counts if it is positive and names the promoted
         // role. Any other colocation counts if it is mandatory.
-        var direct = (
+        var directPrimaries = (
             from each in cluster.Colocations
             let primary = Groups[cluster.FindGroupWith(each.Primary)]
             where primary.CloneOptions is null
@@ -439,12 +442,12 @@ internal sealed class SchedulerModel
             .ToLookup(each => cluster.FindGroupWith(each.Dependent), each => each.primary);
         // The head of a chain is the primary that follows no other group. Find it by pointer jumping: each group
         // points at its first primary, or at itself, and every pass doubles the distance covered.
-        var heads = Groups.Select(group => direct[group.Index].FirstOrDefault(group)).ToArray();
+        var heads = Groups.Select(group => directPrimaries[group.Index].FirstOrDefault(group)).ToArray();
         for (var reach = 1; reach < heads.Length; reach *= 2)
             for (var i = 0; i < heads.Length; i++)
                 heads[i] = heads[heads[i].Index];
         // Give each group its direct primaries and the head of its chain.
-        return direct.SelectMany(each => each.Append(heads[each.Key]), (each, primary) => (each.Key, primary))
+        return directPrimaries.SelectMany(each => each.Append(heads[each.Key]), (each, primary) => (each.Key, primary))
             .ToLookup(each => each.Key, each => each.primary);
     }
 }

@@ -52,7 +52,7 @@ internal sealed class StaleStatePolicy
     };
 
     /// <summary>Whether the group lacks a start or a promotion that only current state could allow.</summary>
-    public bool IsHoldingBack(ResourceGroup group, in Situation situation) =>
+    public bool IsWithholdingStartOrPromotion(ResourceGroup group, in Situation situation) =>
         IsStartWithheld(group, situation) || LacksPromotedInstance(group, situation);
 
     // For a promotable clone, HomesOf returns the nodes on which it is promoted.
@@ -62,9 +62,9 @@ internal sealed class StaleStatePolicy
     private bool IsStartWithheld(ResourceGroup group, in Situation situation)
     {
         if (!_needsCurrentState[group.Index]) return false;
-        var enabled = situation.GetEnabledMemberCount(group);
+        var enabledCount = situation.GetEnabledMemberCount(group);
         // Members start in order, so the group is complete only if its last enabled member runs.
-        return enabled > 0 && situation.Table.RunningOn(group.Members[enabled - 1].Index).IsEmpty;
+        return enabledCount > 0 && situation.Table.RunningOn(group.Members[enabledCount - 1].Index).IsEmpty;
     }
 
     /// <summary>

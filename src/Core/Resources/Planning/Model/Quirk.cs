@@ -10,7 +10,8 @@ namespace Ocf.Resources.Scheduling;
 /// <list type="bullet">
 /// <item>A CIB is Pacemaker's XML configuration.</item>
 /// <item>A primitive is a single resource. An instance is one copy of a clone.</item>
-/// <item>A follower is a resource that is colocated with another one. A rival is one that must avoid another one.</item>
+/// <item>A follower is a resource that is colocated with another one. A rival is one that must avoid another
+/// one.</item>
 /// <item>A resource is frozen if it has lost its ticket and is left as it is.</item>
 /// <item>A resource is stuck if it cannot be stopped. To hold another resource means to keep it from stopping.</item>
 /// </list>

@@ -23,10 +23,11 @@ namespace Ocf.Resources.Scheduling;
 internal sealed class ClonePlacement(
     ClusterState state, Placement placement, ColocationScores colocations, Instance clone)
 {
-    private readonly CloneSettings _settings = clone.Clone ?? throw new ArgumentException("not a clone", nameof(clone));
+    private readonly CloneSettings _settings =
+        clone.CloneSettings ?? throw new ArgumentException("not a clone", nameof(clone));
 
     // By node: how many instances have been placed there.
-    private readonly int[] _countByNode = new int[state.Nodes.Count];
+    private readonly int[] _instanceCountByNode = new int[state.Nodes.Count];
 
     /// <summary>
     /// By node: whether the clone as a whole has a negative score. No instance stays there, whatever its own score.
@@ -96,7 +97,8 @@ internal sealed class ClonePlacement(
         {
             KeepRunningInstances(instances, nodeLimit);
             if (mayDisplace) break;
-            var hasPlaced = areInterchangeable ? TryPlaceSpare(instances, nodeLimit) : TryPlaceNextByNumber(instances);
+            var hasPlaced =
+                areInterchangeable ? TryPlaceCheapestToMove(instances, nodeLimit) : TryPlaceNextByNumber(instances);
             if (!hasPlaced) break;
         }
 
@@ -120,15 +122,15 @@ internal sealed class ClonePlacement(
     /// could vacate a different node (scenario <c>a-clone-moves-one-instance-to-a-better-node</c>).
     /// </summary>
     /// <returns>False if no instance that could stay is left to place.</returns>
-    private bool TryPlaceSpare(List<Instance> instances, int nodeLimit)
+    private bool TryPlaceCheapestToMove(List<Instance> instances, int nodeLimit)
     {
         var unplaced = instances.FindAll(each => each.Phase == PlacingPhase.Open);
         if (!unplaced.Exists(each => FindUsableCurrentNode(each, nodeLimit) is not null)) return false;
-        var spare = unplaced.Find(
+        var cheapestToMove = unplaced.Find(
             each => FindUsableCurrentNode(each, nodeLimit) is null || !Placement.IsManaged(each.Primitives[0]));
-        spare ??= unplaced[^1];
-        Place(spare, nodeLimit);
-        Invariant.That(spare.Phase == PlacingPhase.Placed);
+        cheapestToMove ??= unplaced[^1];
+        Place(cheapestToMove, nodeLimit);
+        Invariant.That(cheapestToMove.Phase == PlacingPhase.Placed);
         return true;
     }
 
@@ -220,11 +222,11 @@ internal sealed class ClonePlacement(
     private Node? FindUsableCurrentNode(Instance instance, int nodeLimit)
     {
         Invariant.That(nodeLimit > 0);
-        var first = instance.Primitives[0];
+        var firstPrimitive = instance.Primitives[0];
         // A bundle's replica (a generated, or implied, resource) has no node to keep unless its container runs.
         if (instance.LeadPrimitive is { Definition.IsImplied: true, IsActive: false }) return null;
         if (Array.Find(instance.Primitives, each => each.IsActive) is not { RunningOn: [var node] }) return null;
-        var mayStay = !first.IsFailed && node.IsAvailable && _countByNode[node.Index] < nodeLimit
+        var mayStay = !firstPrimitive.IsFailed && node.IsAvailable && _instanceCountByNode[node.Index] < nodeLimit
             && instance.LeadPrimitive.Scores[node.Index] >= 0;
         return mayStay ? node : null;
     }
@@ -240,7 +242,8 @@ internal sealed class ClonePlacement(
         if (FindUsableCurrentNode(instance, nodeLimit) is not { } node) return null;
         var hasBetterNode = state.Nodes.Exists(
             other =>
-                other.IsAvailable && _countByNode[other.Index] < nodeLimit && scores[other.Index] > scores[node.Index]);
+                other.IsAvailable && _instanceCountByNode[other.Index] < nodeLimit
+                    && scores[other.Index] > scores[node.Index]);
         return hasBetterNode ? null : node;
     }
 
@@ -251,14 +254,14 @@ internal sealed class ClonePlacement(
     /// </summary>
     private void TryToKeep(Instance instance, Node node, int nodeLimit)
     {
-        var first = instance.Primitives[0];
+        var firstPrimitive = instance.Primitives[0];
         var snapshot = Array.ConvertAll(instance.Primitives, each => (each, each.NextRole, (int[])each.Scores.Clone()));
-        first.NodeToKeep = node;
+        firstPrimitive.NodeToKeep = node;
         Place(instance, nodeLimit);
-        if (first.Target is not { } other || other == node) return;
+        if (firstPrimitive.Target is not { } other || other == node) return;
         // The instance was placed on another node, so remove it from the counts.
-        Invariant.That(_countByNode[other.Index] > 0);
-        _countByNode[other.Index]--;
+        Invariant.That(_instanceCountByNode[other.Index] > 0);
+        _instanceCountByNode[other.Index]--;
         _placedCount--;
         // Pacemaker lets a cloned group keep a new node on which no instance runs, although it is no longer counted.
         if (MayBeOverlooked(instance) && !RunsOn(clone, other)) return;
@@ -299,7 +302,7 @@ internal sealed class ClonePlacement(
         // A pinned group occupies its node even if its first member gets no target.
         var occupiedNode = instance.Primitives[0].Target ?? (instance.IsPrimitive ? null : pinnedNode);
         if (occupiedNode is not { } target) return;
-        _countByNode[target.Index]++;
+        _instanceCountByNode[target.Index]++;
         _placedCount++;
         Invariant.That(_placedCount <= clone.Children.Length);
     }
@@ -310,7 +313,8 @@ internal sealed class ClonePlacement(
     /// </summary>
     private bool IsRuledOut(Instance instance, Node node, int nodeLimit, Node? pinnedNode)
     {
-        if (_countByNode[node.Index] >= nodeLimit || _placedCount >= _settings.Max || _isBannedByNode[node.Index])
+        if (_instanceCountByNode[node.Index] >= nodeLimit || _placedCount >= _settings.Max
+            || _isBannedByNode[node.Index])
             return true;
         if (pinnedNode is not null && node != pinnedNode) return true;
         return instance.Definition.IsImplied && instance.LeadPrimitive.Scores[node.Index] <= Score.MinusInfinity;
@@ -372,14 +376,14 @@ internal sealed class ClonePlacement(
             .ThenBy(instance => state.HasQuirk(Quirk.RoleMovesWithInstance) && IsBannedFromCurrentNode(instance));
         foreach (var instance in candidates)
         {
-            var first = instance.Primitives[0];
-            if (first.Target is not { } node) continue;
+            var firstPrimitive = instance.Primitives[0];
+            if (firstPrimitive.Target is not { } node) continue;
             var hasRoom =
                 promotedByNode[node.Index] < _settings.PromotedNodeMax && promotedCount < _settings.PromotedMax;
             // An unmanaged instance keeps its current role, and counts against the limits if that is promoted.
-            var isPromoted = Placement.IsManaged(first)
+            var isPromoted = Placement.IsManaged(firstPrimitive)
                 ? node.IsAvailable && instance.PromotionScore >= 0 && hasRoom && MayPromote(instance)
-                : first.Role == Role.Promoted;
+                : firstPrimitive.Role == Role.Promoted;
             if (!isPromoted) continue;
             promotedCount++;
             promotedByNode[node.Index]++;
@@ -388,7 +392,8 @@ internal sealed class ClonePlacement(
     }
 
     private static bool IsBannedFromCurrentNode(Instance instance) =>
-        instance.Primitives[0] is { RunningOn: [var current] } first && first.Scores[current.Index] < 0;
+        instance.Primitives[0] is { RunningOn: [var current] } firstPrimitive
+            && firstPrimitive.Scores[current.Index] < 0;
 
     /// <summary>
     /// Returns the instance's current role if it stays on its node, and <c>Stopped</c> if it moves. In Pacemaker, an
@@ -397,8 +402,10 @@ internal sealed class ClonePlacement(
     private Role GetRetainedRole(Instance instance)
     {
         if (state.HasQuirk(Quirk.RoleMovesWithInstance)) return instance.Primitives.Max(each => each.Role);
-        var first = instance.Primitives[0];
-        return first.Target is { } node && first.RunningOn.Contains(node) ? first.Role : Role.Stopped;
+        var firstPrimitive = instance.Primitives[0];
+        return firstPrimitive.Target is { } node && firstPrimitive.RunningOn.Contains(node)
+            ? firstPrimitive.Role
+            : Role.Stopped;
     }
 
     private static bool MayPromote(Instance instance) =>
@@ -412,30 +419,30 @@ internal sealed class ClonePlacement(
     private int ComputePromotionScore(Instance instance)
     {
         Invariant.That(_settings.IsPromotable);
-        var first = instance.Primitives[0];
-        if (first.Target is not { } node) return Score.MinusInfinity;
-        if (!Placement.IsManaged(first) && first.Role == Role.Promoted) return Score.Infinity;
+        var firstPrimitive = instance.Primitives[0];
+        if (firstPrimitive.Target is not { } node) return Score.MinusInfinity;
+        if (!Placement.IsManaged(firstPrimitive) && firstPrimitive.Role == Role.Promoted) return Score.Infinity;
         var agentScores = instance.Primitives.Select(each => GetAgentScore(each, node)).OfType<int>().ToList();
         // Without any reported score, the score is negative, so the instance is normally not promoted.
         var score = agentScores.Count == 0 ? -1 : agentScores.Aggregate(0, Score.Add);
-        foreach (var (preferred, value, _) in first.PromotionPreferences)
+        foreach (var (preferred, value, _) in firstPrimitive.PromotionPreferences)
             if (preferred == node)
                 score = Score.Add(score, value);
         // A mandatory colocation of the promoted role with this node overrides a negative score, but not a ban.
-        if (score is < 0 and > Score.MinusInfinity && colocations.IsPromotionBoundTo(first, node))
+        if (score is < 0 and > Score.MinusInfinity && colocations.IsPromotionBoundTo(firstPrimitive, node))
             return Score.Infinity;
         if (score < 0) return score;
         // In Pacemaker, a colocation of the promoted role also outweighs the clone's own preference for a node.
         if (state.HasQuirk(Quirk.ColocationRanksPromotion))
         {
-            if (colocations.IsPromotionBoundTo(first, node)) score = Score.Infinity;
+            if (colocations.IsPromotionBoundTo(firstPrimitive, node)) score = Score.Infinity;
 
             // If a colocation wants the promotion elsewhere, return before the clone's preference is added.
-            var withoutPreference = colocations.AdjustPromotionScore(first, node, score);
+            var withoutPreference = colocations.AdjustPromotionScore(firstPrimitive, node, score);
             if (withoutPreference < 0) return withoutPreference;
         }
 
         var clonePreference = (_promotionScores ?? clone.Scores)[node.Index];
-        return colocations.AdjustPromotionScore(first, node, Score.Add(score, clonePreference));
+        return colocations.AdjustPromotionScore(firstPrimitive, node, Score.Add(score, clonePreference));
     }
 }

@@ -131,7 +131,7 @@ internal sealed class ColocationBuilder(ClusterState state)
     private static Role GetEffectiveRole(Instance resource, Role role)
     {
         var mayBePromoted = resource.Kind == ResourceKind.Bundle
-            || (resource.Clone ?? resource.EnclosingClone?.Clone) is { IsPromotable: true };
+            || (resource.CloneSettings ?? resource.EnclosingClone?.CloneSettings) is { IsPromotable: true };
         return mayBePromoted && role != Role.Started ? role : Role.Unknown;
     }
 

@@ -49,7 +49,7 @@ internal sealed class ColocationScores(ClusterState state)
         {
             // A clone is the last enclosing resource that counts. If a bundle encloses that clone, the bundle's
             // colocations place the containers, and the clone's instances merely follow their containers.
-            if (outer.Clone is not null)
+            if (outer.CloneSettings is not null)
             {
                 colocations = colocations.Concat(Enumerable.Reverse(outer.PrimaryColocations));
                 break;
@@ -83,7 +83,7 @@ internal sealed class ColocationScores(ClusterState state)
             outermost = group;
         }
 
-        if (outermost.Parent is { Clone: not null } clone)
+        if (outermost.Parent is { CloneSettings: not null } clone)
             colocations = colocations.Concat(
                 clone.DependentColocations.Where(colocation => AppliesToInstances(colocation, clone)));
         // Sort as GetPrimaryColocations does, but by the dependent.
@@ -122,7 +122,7 @@ internal sealed class ColocationScores(ClusterState state)
             && colocation.DependentRole != Role.Promoted) return;
         // Pacemaker applies an optional colocation with a clone once for each instance, even for a stopped one.
         if (state.HasQuirk(Quirk.EachInstanceCounts) && isDroppable && Math.Abs(colocation.Score) < Score.Infinity
-            && colocation is { Primary.Clone: not null, PrimaryRole: Role.Unknown })
+            && colocation is { Primary.CloneSettings: not null, PrimaryRole: Role.Unknown })
         {
             foreach (var each in colocation.Primary.PlacingOrder.Select(GetFirstMember))
                 if (each.Target is not null || colocation.Score > 0)
@@ -176,7 +176,7 @@ internal sealed class ColocationScores(ClusterState state)
     private void BanNodesAwayFromHosts(Colocation colocation, List<Node> hosts, int[] scores)
     {
         // With a clone, Pacemaker ignores the colocation's attribute and demands the same node.
-        var isWithCloneInstance = colocation is { Primary.Clone: not null, PrimaryRole: not Role.Promoted };
+        var isWithCloneInstance = colocation is { Primary.CloneSettings: not null, PrimaryRole: not Role.Promoted };
         var ignoresAttribute = state.HasQuirk(Quirk.CloneIgnoresAttribute) && isWithCloneInstance;
         var attribute = ignoresAttribute ? NodeNameAttribute : colocation.Attribute;
         foreach (var node in state.Nodes)
@@ -187,7 +187,7 @@ internal sealed class ColocationScores(ClusterState state)
     /// <summary>Whether the colocation is with a clone's promoted role or, in Pacemaker, its unpromoted one.</summary>
     private bool FollowsRoleOfClone(Colocation colocation)
     {
-        if (colocation.Primary.Clone is null) return false;
+        if (colocation.Primary.CloneSettings is null) return false;
         return colocation.PrimaryRole == Role.Promoted
             || (colocation.PrimaryRole == Role.Unpromoted && state.HasQuirk(Quirk.RoleColocationsPlace));
     }
@@ -198,7 +198,7 @@ internal sealed class ColocationScores(ClusterState state)
     /// </summary>
     private static void PreferBestInstance(Instance clone, int[] scores)
     {
-        Invariant.That(clone.Clone is not null);
+        Invariant.That(clone.CloneSettings is not null);
         foreach (var instance in clone.Children.Select(GetFirstMember))
             if (instance.Target is { Index: var node } && instance.Scores[node] > 0)
                 scores[node] = Score.Add(scores[node], instance.Scores[node]);
@@ -235,7 +235,7 @@ internal sealed class ColocationScores(ClusterState state)
         var dependents = instance.IsPrimitive ? GetDependentColocations(instance) : instance.DependentColocations;
         foreach (var colocation in dependents)
             // A clone does not make way for the resources that avoid it, so only positive colocations count for it.
-            if (HasInfluence(colocation, instance) && (instance.Clone is null || colocation.Score > 0))
+            if (HasInfluence(colocation, instance) && (instance.CloneSettings is null || colocation.Score > 0))
                 MergeDependent(colocation, instance.Scores, sign: 1, depth: 0, reasonRecipient: instance);
     }
 
@@ -299,7 +299,8 @@ internal sealed class ColocationScores(ClusterState state)
     private bool IsIgnoredForPromotion(Colocation colocation) =>
         state.HasQuirk(Quirk.ColocationRanksPromotion)
         && colocation is
-            { Primary.Clone: not null, PrimaryRole: not Role.Promoted, Dependent.Clone.IsInterleaved: false };
+            { Primary.CloneSettings: not null, PrimaryRole: not Role.Promoted,
+                Dependent.CloneSettings.IsInterleaved: false };
 
     /// <summary>
     /// Adds the scaled scores of the colocation's dependent to the given scores, and recursively those of its own
@@ -427,13 +428,13 @@ internal sealed class ColocationScores(ClusterState state)
         }
 
         var representative = GetFirstMember(primary);
-        IEnumerable<Instance> candidates = representative.Clone is null
+        IEnumerable<Instance> candidates = representative.CloneSettings is null
             ? [representative]
             : representative.PlacingOrder.Select(GetFirstMember);
         foreach (var instance in candidates)
             if (instance.Target is { } node && WillHaveRole(instance, role))
             {
-                var isIgnored = representative.Clone is not null && IsBlockedOrFrozen(instance);
+                var isIgnored = representative.CloneSettings is not null && IsBlockedOrFrozen(instance);
                 if (!isIgnored) yield return node;
             }
     }

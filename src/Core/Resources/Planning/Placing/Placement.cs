@@ -65,12 +65,12 @@ internal sealed class Placement(ClusterState state)
         var isActiveWithoutTarget = connection is { Target: null, IsActive: true };
         if (!isActiveWithoutTarget || !state.Options.FencingEnabled) return false;
         var areAllHostsUnclean = Array.TrueForAll(connection.RunningOn, host => host.IsUnclean);
-        if (!areAllHostsUnclean || !MayRunAnything(node)) return false;
+        if (!areAllHostsUnclean || !MayHaveActiveResources(node)) return false;
         var isGuestOnOnlineHost = connection is { Container: not null, RunningOn: [{ IsOnline: true }] };
         return !isGuestOnOnlineHost;
     }
 
-    private bool MayRunAnything(Node node) => Array.Exists(
+    private bool MayHaveActiveResources(Node node) => Array.Exists(
         state.Primitives, each => each.RunningOn.Contains(node) || IsUnprobedOnRemote(each, node));
 
     /// <summary>Whether the primitive should be probed on a remote node, but its state there is unknown.</summary>
@@ -93,7 +93,7 @@ internal sealed class Placement(ClusterState state)
 
         instance.Phase = PlacingPhase.Placing;
         if (instance.IsPrimitive) PlacePrimitive(instance);
-        else if (instance.Clone is not null) new ClonePlacement(state, this, _colocations, instance).Place();
+        else if (instance.CloneSettings is not null) new ClonePlacement(state, this, _colocations, instance).Place();
         else foreach (var child in instance.Children) Place(child);
         instance.Phase = PlacingPhase.Placed;
         Invariant.That(!instance.IsPrimitive || instance.NextRole != Role.Unknown);

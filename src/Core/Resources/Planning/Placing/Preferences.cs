@@ -14,7 +14,8 @@ namespace Ocf.Resources.Scheduling;
 /// only on the nodes of such constraints.</item>
 /// <item>A guest is a remote node inside a resource (its container), such as a virtual machine. A bundle is a resource
 /// that consists of containers and what runs in them.</item>
-/// <item>A connection is the resource through which a member reaches a remote node. Its <c>RemoteNode</c> is set.</item>
+/// <item>A connection is the resource through which a member reaches a remote node. Its <c>RemoteNode</c> is
+/// set.</item>
 /// <item>An implied resource is generated rather than configured, as the parts of a bundle are.</item>
 /// </list>
 /// </remarks>
@@ -51,11 +52,11 @@ internal sealed class Preferences(ClusterState state)
     private void AddBansAndHealthScores(Instance instance)
     {
         Invariant.That(instance.DiscoveryModes.Length == state.Nodes.Count);
-        var appliesHealthScore = (instance.IsPrimitive || instance.Clone is not null)
+        var appliesHealthScore = (instance.IsPrimitive || instance.CloneSettings is not null)
             && !instance.Meta.GetBoolean("allow-unhealthy-nodes");
         // A clone with named instances only wraps them. Its instances are admitted one by one.
         var isOptIn = !state.Options.Symmetric
-            && instance.Clone is not { HasNamedInstances: true };
+            && instance.CloneSettings is not { HasNamedInstances: true };
         foreach (var node in state.Nodes)
         {
             // The discovery mode is None if no constraint has admitted the resource to the node. A guest's implied

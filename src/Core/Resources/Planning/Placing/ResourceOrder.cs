@@ -21,21 +21,21 @@ internal static class ResourceOrder
     {
         // The preferred nodes are the available ones. The balanced strategy breaks ties by free capacity, and the other
         // strategies by name.
-        var nodes = state.Options.PlacementStrategy == PlacementStrategy.Balanced
+        var nodesByPreference = state.Options.PlacementStrategy == PlacementStrategy.Balanced
             ? state.Nodes.Order(Comparer<Node>.Create(Utilization.CompareFreeCapacity)).ToList()
             : state.Nodes.OrderBy(node => node.Name, StringComparer.Ordinal).ToList();
-        nodes = [.. nodes.OrderBy(node => !node.IsAvailable)];
+        nodesByPreference = [.. nodesByPreference.OrderBy(node => !node.IsAvailable)];
         var lexicographicOrder = Comparer<int[]>.Create((one, other) => one.AsSpan().SequenceCompareTo(other));
         // This quirk imitates Pacemaker, whose order also counts the resources that a resource must stay away from.
         var countsAntiColocations = state.HasQuirk(Quirk.RivalsRank);
         return [.. state.Resources
-            .OrderByDescending(each => GetSortKey(each, nodes, countsAntiColocations), lexicographicOrder)];
+            .OrderByDescending(each => GetSortKey(each, nodesByPreference, countsAntiColocations), lexicographicOrder)];
     }
 
-    private static int[] GetSortKey(Instance resource, List<Node> nodes, bool countsAntiColocations) =>
+    private static int[] GetSortKey(Instance resource, List<Node> nodesByPreference, bool countsAntiColocations) =>
     [
         resource.Priority, GetScoreOnCurrentNode(resource, countsAntiColocations),
-        .. nodes.Select(node => GetCombinedScore(resource, node, countsAntiColocations)),
+        .. nodesByPreference.Select(node => GetCombinedScore(resource, node, countsAntiColocations)),
     ];
 
     /// <summary>
@@ -60,7 +60,7 @@ internal static class ResourceOrder
             .Where(each => each.Score > 0 || countsAntiColocations)
             .Select(each => (each.Primary, each.Score));
         var dependents = instance.DependentColocations
-            .Where(each => each.Dependent.Clone is null)
+            .Where(each => each.Dependent.CloneSettings is null)
             .Select(each => (each.Dependent, each.Score));
         var colocated = primaries.Concat(dependents);
         if (!node.IsAvailable && instance is { Kind: ResourceKind.Group, Children.Length: > 1 })
@@ -77,6 +77,6 @@ internal static class ResourceOrder
 
     /// <summary>Returns a clone's own score on the node, or else the sum of the scores of the primitives.</summary>
     private static int GetOwnScore(Instance instance, Node node) =>
-        instance.Clone is not null ? instance.Scores[node.Index]
+        instance.CloneSettings is not null ? instance.Scores[node.Index]
             : instance.Primitives.Aggregate(0, (sum, each) => Score.Add(sum, each.Scores[node.Index]));
 }

@@ -36,12 +36,12 @@ internal static class Utilization
         var roomiest = fitting.MinBy(node => node, Comparer<Node>.Create(CompareFreeCapacity));
         var roomiestNodes = fitting.FindAll(node => roomiest is not null && CompareFreeCapacity(node, roomiest) == 0);
         if (!imitatesPacemaker) return roomiestNodes;
-        if (roomiestNodes.MinBy(GetHashSlot) is not { } first) return roomiestNodes;
+        if (roomiestNodes.MinBy(GetHashSlot) is not { } preferredNode) return roomiestNodes;
         // Pacemaker picks the first of the roomiest nodes, in the order of its hash table. That is only a preference:
         // if another node has a higher score, all nodes with room for the instance stay candidates.
-        return fitting.Exists(node => instance.Scores[node.Index] > instance.Scores[first.Index])
+        return fitting.Exists(node => instance.Scores[node.Index] > instance.Scores[preferredNode.Index])
             ? fitting
-            : fitting.FindAll(node => node == first);
+            : fitting.FindAll(node => node == preferredNode);
     }
 
     /// <summary>
@@ -69,16 +69,16 @@ internal static class Utilization
     /// </summary>
     private static List<Instance> FindCompanions(Instance instance, bool isTransitive)
     {
-        var unit = instance.Parent is { Kind: ResourceKind.Group } group ? group : instance;
-        var companions = unit.Primitives.ToList();
+        var groupOrInstance = instance.Parent is { Kind: ResourceKind.Group } group ? group : instance;
+        var companions = groupOrInstance.Primitives.ToList();
         // A node runs only one instance of a colocated clone, so count just the clone's first child.
         companions.AddRange(GetMandatoryColocationPeers(instance).SelectMany(
-            other => other.Clone is null ? other.Primitives : other.Children[0].Primitives));
+            other => other.CloneSettings is null ? other.Primitives : other.Children[0].Primitives));
         // The list grows during the loop, so the resources that are added are visited too.
         for (var index = 0; isTransitive && index < companions.Count; index++)
         {
             if (companions[index].EnclosingClone is not null) continue;
-            var peers = GetMandatoryColocationPeers(companions[index]).Where(other => other.Clone is null);
+            var peers = GetMandatoryColocationPeers(companions[index]).Where(other => other.CloneSettings is null);
             companions.AddRange(peers.SelectMany(other => other.Primitives).Except(companions).ToArray());
         }
 

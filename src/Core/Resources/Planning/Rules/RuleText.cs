@@ -91,12 +91,12 @@ public static class RuleText
         if (firstToken == "(")
             return ParseOr(tokens) is { } inner && tokens.TryDequeue(out var end) && end == ")" ? inner : null;
         if (firstToken is "date" or "date-spec")
-            return DateConditionSyntax.Parse(firstToken, tokens) is { } date ? CreateRule(any: false, [date]) : null;
+            return DateConditionSyntax.Parse(firstToken, tokens) is { } date ? CreateRule(isOr: false, [date]) : null;
         // What remains is "defined ATTRIBUTE", "not_defined ATTRIBUTE", or a comparison.
         if (firstToken == ")" || !tokens.TryDequeue(out var secondToken) || secondToken == ")") return null;
         if (firstToken is "defined" or "not_defined")
             return CreateRule(
-                any: false, [new AttributeCondition(secondToken, firstToken, null, Type: "", Source: "")]);
+                isOr: false, [new AttributeCondition(secondToken, firstToken, null, Type: "", Source: "")]);
 
         if (!Comparisons.Contains(secondToken) || !tokens.TryDequeue(out var value) || value == ")") return null;
         // A comparison is "ATTRIBUTE OPERATOR [TYPE] VALUE". A type name counts as the type only if a value follows.
@@ -107,12 +107,12 @@ public static class RuleText
             value = tokens.Dequeue();
         }
 
-        return CreateRule(any: false, [new AttributeCondition(firstToken, secondToken, value, type, Source: "")]);
+        return CreateRule(isOr: false, [new AttributeCondition(firstToken, secondToken, value, type, Source: "")]);
     }
 
     private static Condition AsCondition(Rule rule) =>
         rule.Conditions.Count == 1 ? rule.Conditions[0] : new NestedCondition(rule);
 
-    private static Rule CreateRule(bool any, IReadOnlyList<Condition> conditions) =>
-        new(Id: "", any, Score: 0, ScoreAttribute: null, Role.Unknown, conditions);
+    private static Rule CreateRule(bool isOr, IReadOnlyList<Condition> conditions) =>
+        new(Id: "", isOr, Score: 0, ScoreAttribute: null, Role.Unknown, conditions);
 }

@@ -301,5 +301,5 @@ internal sealed class ClusterSchedule
 
     /// <summary>Returns the id that users know: for a clone, the id of the resource inside it.</summary>
     private static string GetResourceId(Instance resource) =>
-        (resource.Clone is null ? resource : resource.Children[0]).Definition.Id;
+        (resource.CloneSettings is null ? resource : resource.Children[0]).Definition.Id;
 }

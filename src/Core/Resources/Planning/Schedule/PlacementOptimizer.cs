@@ -32,7 +32,7 @@ internal sealed class PlacementOptimizer
 
     private readonly ClusterSchedule _original;
     private readonly SchedulerModel _model;
-    private readonly PlacementLimits _options;
+    private readonly PlacementLimits _limits;
     // The changes of solutions that the scheduler did not confirm. The search does not propose them again.
     private readonly List<PlacementChange[]> _rejected = [];
 
@@ -45,7 +45,7 @@ internal sealed class PlacementOptimizer
     {
         _original = original;
         _model = original.Input.Model;
-        _options = new PlacementLimits(original);
+        _limits = new PlacementLimits(original);
         _componentByRoot = [.. Enumerable.Range(0, _model.ComponentByResource.Length)];
         if (!original.State.Options.CountsCapacity) return;
         foreach (var resource in _model.Cluster.Resources)
@@ -104,7 +104,7 @@ internal sealed class PlacementOptimizer
     }
 
     private bool LosesRunningInstance(ResourceRole goal) =>
-        !(_options.GetRunningNodes(goal) - _original.GetFinalNodes(goal)).IsEmpty;
+        !(_limits.GetRunningNodes(goal) - _original.GetFinalNodes(goal)).IsEmpty;
 
     /// <summary>Returns the first solution whose goal the schedule misses, or else the last solution.</summary>
     private static PlacementSolution FindFailedSolution(
@@ -116,7 +116,7 @@ internal sealed class PlacementOptimizer
     /// <summary>Adds as many instances of each goal to the placement as possible, and returns the solutions.</summary>
     private List<PlacementSolution> Search(List<ResourceRole> goals, TrialPlacement placement)
     {
-        var search = new PlacementSearch(_model.PlacementRules, _options, placement);
+        var search = new PlacementSearch(_model.PlacementRules, _limits, placement);
         var budget = Math.Max(MinBudgetPerGoal, SharedBudget / Math.Max(1, goals.Count));
         // The rejected solutions are indexed by their first change, for a fast look-up.
         var rejected = _rejected.ToLookup(changes => changes[0]);
@@ -189,7 +189,7 @@ internal sealed class PlacementOptimizer
         // The new schedule may stop only what the original stops too, or what a solution was allowed to move.
         SortedSet<int> movable = [.. solutions.SelectMany(each => each.MovableRoles)];
         foreach (var (role, node) in PlacementLimits.GetStoppedRoles(schedule))
-            if (!_options.IsStoppedOn(role, node) && !movable.Contains(role.Index))
+            if (!_limits.IsStoppedOn(role, node) && !movable.Contains(role.Index))
                 failedComponents.Add(GetComponent(role.Resource));
         return failedComponents;
     }

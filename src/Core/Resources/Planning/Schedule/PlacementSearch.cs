@@ -31,7 +31,7 @@ internal sealed record PlacementSolution(ResourceRole Goal, PlacementChange[] Ch
 /// The search runs in up to three passes: the first interrupts no healthy instance, the second may move one, and the
 /// third may also demote one.
 /// </remarks>
-internal sealed class PlacementSearch(PlacementRules rules, PlacementLimits options, TrialPlacement placement)
+internal sealed class PlacementSearch(PlacementRules rules, PlacementLimits limits, TrialPlacement placement)
 {
     /// <summary>The most changes in one solution, which limits the depth of the recursion.</summary>
     private const int MaxChanges = 256;
@@ -73,7 +73,7 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementLimits opti
     /// <param name="isRejected">Whether the scheduler has refused these changes before.</param>
     public PlacementSolution? Solve(ResourceRole goal, int budget, Predicate<PlacementChange[]> isRejected)
     {
-        if (placement[goal].Count >= options.GetMaxInstances(goal)) return null;
+        if (placement[goal].Count >= limits.GetMaxInstances(goal)) return null;
         _isRejected = isRejected;
         _movableRoles = [];
         Interruption[] passes = [Interruption.None, Interruption.Move, Interruption.Demotion];
@@ -84,11 +84,11 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementLimits opti
             if (_allowedInterruption == Interruption.Move) _movableRoles = FindMovableRoles(goal);
             // The later passes can only help if some role may be interrupted.
             if (_allowedInterruption != Interruption.None && _movableRoles.Count == 0) return null;
-            if (!TryAlternatives(GetAdditions(goal, options.GetAllowedNodes(goal)), firstUnchecked: 0)) continue;
+            if (!TryAlternatives(GetAdditions(goal, limits.GetAllowedNodes(goal)), firstUnchecked: 0)) continue;
 
             // The pass has found a solution. Later searches must treat the running instances that it keeps as healthy.
             foreach (var (role, node, isAdded) in _changes)
-                if (isAdded && options.GetRunningNodes(role).Contains(node))
+                if (isAdded && limits.GetRunningNodes(role).Contains(node))
                     _retainedInstances.Add((role.Index, node.Index));
             var solution = new PlacementSolution(goal, [.. _changes], _movableRoles);
             _changes.Clear();
@@ -167,8 +167,8 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementLimits opti
         var (role, node, isAdded) = change;
         // Change each instance at most once on a path, or the search would undo its own changes.
         if (_changes.Exists(each => each.Role == role && each.Node == node)) return false;
-        if (isAdded) return options.GetAllowedNodes(role).Contains(node);
-        if (options.IsPinned(role, node)) return false;
+        if (isAdded) return limits.GetAllowedNodes(role).Contains(node);
+        if (limits.IsPinned(role, node)) return false;
         if (!IsHealthy(role, node)) return true;
         // The change removes a healthy instance, which the current pass must allow.
         var required = role.IsPromoted ? Interruption.Demotion : Interruption.Move;
@@ -177,7 +177,7 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementLimits opti
 
     /// <summary>Whether the role runs on the node, and the schedule or an earlier solution leaves it there.</summary>
     private bool IsHealthy(ResourceRole role, NodeId node) =>
-        options.GetUndisturbedNodes(role).Contains(node) || _retainedInstances.Contains((role.Index, node.Index));
+        limits.GetUndisturbedNodes(role).Contains(node) || _retainedInstances.Contains((role.Index, node.Index));
 
     /// <summary>
     /// Whether moving the role would restart a healthy resource that is ordered after it. Returns false for a clone,
@@ -185,14 +185,14 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementLimits opti
     /// </summary>
     private bool RestartsOtherService(ResourceRole role)
     {
-        if (options.GetMaxInstances(role with { IsPromoted = false }) != 1) return false;
+        if (limits.GetMaxInstances(role with { IsPromoted = false }) != 1) return false;
         return rules.GetRulesForPrimary(role).Any(rule => !TrySpendBudget() || RestartsDependent(rule));
     }
 
     /// <summary>Whether the rule is an order with one primary, and its dependent runs and must not be moved.</summary>
     private bool RestartsDependent(PlacementRule rule) => rule is { IsOrder: true, Primaries: [_] }
         && !_movableRoles.Contains(rule.Dependent.Index)
-        && !options.GetUndisturbedNodes(rule.Dependent).IsEmpty;
+        && !limits.GetUndisturbedNodes(rule.Dependent).IsEmpty;
 
     /// <summary>Checks an added instance against the instance limit, the rules and the node's capacity.</summary>
     /// <returns>
@@ -201,7 +201,7 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementLimits opti
     /// </returns>
     private IEnumerable<PlacementChange>? FindConflictOfAddition(ResourceRole role, NodeId node)
     {
-        if (placement[role].Count > options.GetMaxInstances(role)) return GetRemovals(role, placement[role]);
+        if (placement[role].Count > limits.GetMaxInstances(role)) return GetRemovals(role, placement[role]);
         foreach (var rule in rules.GetRulesForDependent(role))
             if (FindConflict(rule, node) is { } alternatives)
                 return alternatives;
@@ -211,7 +211,7 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementLimits opti
         {
             if (!TrySpendBudget()) return [];
             if (!rule.IsAntiColocation) continue;
-            var rivals = placement[rule.Dependent] & options.GetNodesWithSameAttribute(node, rule.Attribute);
+            var rivals = placement[rule.Dependent] & limits.GetNodesWithSameAttribute(node, rule.Attribute);
             if (!rivals.IsEmpty) return GetRemovals(rule.Dependent, rivals);
         }
 
@@ -225,7 +225,7 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementLimits opti
         var netGain = _changes.Where(each => each.Role == role).Sum(each => each.IsAdded ? 1 : -1);
         var isGoal = role == _changes[0].Role;
         var requiredGain = isGoal ? 1 : 0;
-        if (netGain < requiredGain && !MayYieldToGoal(role)) return GetAdditions(role, options.GetAllowedNodes(role));
+        if (netGain < requiredGain && !MayYieldToGoal(role)) return GetAdditions(role, limits.GetAllowedNodes(role));
         // The dependents of the role may have needed the removed instance.
         foreach (var rule in rules.GetRulesForPrimary(role).Where(each => !each.IsAntiColocation))
         {
@@ -248,7 +248,7 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementLimits opti
         // The clone must keep another instance, and the goal must be getting its first one.
         if (role == goal || role.IsPromoted || placement[role].IsEmpty || placement[goal].Count > 1) return false;
         // The clone gives up only the goal's node, where it does not run yet and where it must avoid the goal.
-        return !options.GetRunningNodes(role).Contains(goalNode)
+        return !limits.GetRunningNodes(role).Contains(goalNode)
             && _changes.TrueForAll(each => each.Role != role || each.Node == goalNode)
             && rules.GetRulesForPrimary(goal).Any(rule => rule.IsAntiColocation && rule.Dependent == role);
     }
@@ -257,21 +257,21 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementLimits opti
     private IEnumerable<PlacementChange>? FindConflict(PlacementRule rule, NodeId node)
     {
         if (!TrySpendBudget()) return [];
-        if (rule.IsOnlyForStart && options.GetRunningNodes(rule.Dependent).Contains(node)) return null;
-        var samePlaceNodes = options.GetNodesWithSameAttribute(node, rule.Attribute);
+        if (rule.IsOnlyForStart && limits.GetRunningNodes(rule.Dependent).Contains(node)) return null;
+        var sameLocationNodes = limits.GetNodesWithSameAttribute(node, rule.Attribute);
         var removeDependent = new PlacementChange(rule.Dependent, node, IsAdded: false);
         if (rule.IsAntiColocation)
         {
-            var rivals = placement[rule.Primaries[0]] & samePlaceNodes;
+            var rivals = placement[rule.Primaries[0]] & sameLocationNodes;
             return rivals.IsEmpty ? null : GetRemovals(rule.Primaries[0], rivals).Append(removeDependent);
         }
 
         var primaryNodes = NodeSet.Empty;
-        foreach (var primary in rule.Primaries) primaryNodes |= placement[primary] - options.GetBlockedNodes(primary);
-        if (primaryNodes.Overlaps(samePlaceNodes) && primaryNodes.Count >= rule.MinInstances) return null;
+        foreach (var primary in rule.Primaries) primaryNodes |= placement[primary] - limits.GetBlockedNodes(primary);
+        if (primaryNodes.Overlaps(sameLocationNodes) && primaryNodes.Count >= rule.MinInstances) return null;
         // If a primary runs at the dependent's location already, only the count is too low, and any node will do.
-        var allNodes = options.GetNodesWithSameAttribute(node, attribute: null);
-        var candidateNodes = primaryNodes.Overlaps(samePlaceNodes) ? allNodes : samePlaceNodes;
+        var allNodes = limits.GetNodesWithSameAttribute(node, attribute: null);
+        var candidateNodes = primaryNodes.Overlaps(sameLocationNodes) ? allNodes : sameLocationNodes;
         return rule.Primaries.SelectMany(primary => GetAdditions(primary, candidateNodes)).Append(removeDependent);
     }
 
@@ -281,8 +281,8 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementLimits opti
     /// </summary>
     private IEnumerable<PlacementChange> GetAdditions(ResourceRole role, NodeSet nodes)
     {
-        var candidates = (nodes & options.GetAllowedNodes(role)) - placement[role];
-        var running = candidates & options.GetRunningNodes(role);
+        var candidates = (nodes & limits.GetAllowedNodes(role)) - placement[role];
+        var running = candidates & limits.GetRunningNodes(role);
         return running.Select(CreateAddition).Concat((candidates - running).Select(CreateAddition));
 
         PlacementChange CreateAddition(NodeId node) => new(role, node, IsAdded: true);

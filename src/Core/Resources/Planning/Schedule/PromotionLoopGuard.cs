@@ -21,9 +21,10 @@ internal static class PromotionLoopGuard
 {
     /// <summary>
     /// Returns bans that keep healthy resources in place if only the scores that are about to vanish would move them.
-    /// <paramref name="compute"/> computes the schedule for another input.
+    /// <paramref name="computeSchedule"/> computes the schedule for another input.
     /// </summary>
-    public static List<DynamicScore> FindBans(ClusterSchedule schedule, Func<PlanningInput, ClusterSchedule> compute)
+    public static List<DynamicScore> FindBans(
+        ClusterSchedule schedule, Func<PlanningInput, ClusterSchedule> computeSchedule)
     {
         var input = schedule.Input;
 
@@ -36,19 +37,20 @@ internal static class PromotionLoopGuard
 
         // If such an instance ends up promoted on the same node, it is being restarted. A component is a set of
         // resources that groups and constraints connect. Bans cover a whole component, so one clone of each suffices.
-        var restartedResources = stopsOfScoredInstances
+        var restartedClones = stopsOfScoredInstances
             .Where(
                 stop => schedule.GetFinalNodes(new ResourceRole(stop.Resource, IsPromoted: true)).Contains(stop.Node))
             .Select(stop => stop.Resource)
             .DistinctBy(resource => input.Model.ComponentByResource[resource])
             .ToList();
-        if (restartedResources.Count == 0) return [];
+        if (restartedClones.Count == 0) return [];
 
         // Predict the next schedule, which will lack the scores of the stopped instances.
         var nextSchedule =
-            compute(input.WithoutPromotionScores(stopsOfScoredInstances.Select(stop => (stop.Resource, stop.Node))));
+            computeSchedule(
+                input.WithoutPromotionScores(stopsOfScoredInstances.Select(stop => (stop.Resource, stop.Node))));
         List<DynamicScore> bans = [];
-        foreach (var clone in restartedResources)
+        foreach (var clone in restartedClones)
         {
             var reason = new Reason(ReasonKind.Reconsidered, input.Model.Cluster.Resources[clone].Id);
             foreach (var group in input.Model.GroupsByComponent[input.Model.ComponentByResource[clone]])
@@ -56,12 +58,14 @@ internal static class PromotionLoopGuard
                 // Check where the group runs, and then where it is promoted. Member -1 bans the whole group, and
                 // Role.Unknown bans it in every role.
                 var startedRole = new ResourceRole(group.Members[0].Index);
-                if (FindNodesToBan(startedRole, schedule, nextSchedule) is { } unused)
+                if (FindNodesToBan(startedRole, schedule, nextSchedule) is { } nodesBannedForRunning)
                     bans.Add(
-                        new DynamicScore(group.Index, Member: -1, unused, Score.MinusInfinity, Role.Unknown, reason));
-                if (FindNodesToBan(startedRole with { IsPromoted = true }, schedule, nextSchedule) is { } unpromoted)
+                        new DynamicScore(
+                            group.Index, Member: -1, nodesBannedForRunning, Score.MinusInfinity, Role.Unknown, reason));
+                if (FindNodesToBan(startedRole with { IsPromoted = true }, schedule, nextSchedule)
+                    is { } nodesBannedForPromotion)
                     bans.Add(new DynamicScore(
-                        group.Index, Member: -1, unpromoted, Score.MinusInfinity, Role.Promoted, reason));
+                        group.Index, Member: -1, nodesBannedForPromotion, Score.MinusInfinity, Role.Promoted, reason));
             }
         }
 
@@ -74,9 +78,10 @@ internal static class PromotionLoopGuard
     /// </summary>
     private static NodeSet? FindNodesToBan(ResourceRole role, ClusterSchedule schedule, ClusterSchedule nextSchedule)
     {
-        var running = schedule.Input.RunningOn(role);
+        var currentNodes = schedule.Input.RunningOn(role);
         var isReverted =
-            !schedule.GetFinalNodes(role).Contains(running) && nextSchedule.GetFinalNodes(role).Contains(running);
+            !schedule.GetFinalNodes(role).Contains(currentNodes)
+                && nextSchedule.GetFinalNodes(role).Contains(currentNodes);
         return isReverted ? schedule.Input.Model.Cluster.AllNodes - nextSchedule.GetFinalNodes(role) : null;
     }
 }

@@ -46,7 +46,9 @@ public sealed record PlacementLock(int Group, NodeId? Node)
         var running = situation.Table.RunningOn(group.Members[0].Index);
         var isOnLeavingNode = running.Count == 1 && situation.Leaving.Contains(running);
         if (!properties.ShutdownLock || existingLock is not null || !isOnLeavingNode) return null;
-        return FollowsPrimary(group, situation.Configuration) ? null : new PlacementLock(group.Index, running.Lowest);
+        return FollowsPromotedRole(group, situation.Configuration)
+            ? null
+            : new PlacementLock(group.Index, running.Lowest);
     }
 
     /// <summary>
@@ -54,7 +56,7 @@ public sealed record PlacementLock(int Group, NodeId? Node)
     /// lock. When the node leaves, another instance is promoted. A lock would keep the group from following to the new
     /// primary, and would draw the promoted role back when the node returns.
     /// </summary>
-    private static bool FollowsPrimary(ResourceGroup group, ClusterConfiguration cluster)
+    private static bool FollowsPromotedRole(ResourceGroup group, ClusterConfiguration cluster)
     {
         // A breadth-first search along the mandatory colocations, from each dependent resource to its target. In a
         // colocation, "Primary" is that target, whatever its role.
@@ -80,7 +82,7 @@ public sealed record PlacementLock(int Group, NodeId? Node)
     internal static bool MustWaitForLock(ResourceGroup group, in Situation situation)
     {
         if (!MayApplyTo(group, situation.Configuration.Properties)) return false;
-        var isLockUnsettled = !situation.KnowsState || FindMissingLock(group, situation) is not null;
+        var isLockUnsettled = !situation.IsStateCurrent || FindMissingLock(group, situation) is not null;
         return isLockUnsettled && !WouldBlockLeave(group, situation);
     }
 

@@ -22,25 +22,25 @@ internal sealed class PreviousOrder(ClusterConfiguration previous, ClusterConfig
     {
         var dueStops = dueActions.FindAll(IsStopOrDemote);
         if (dueStops.Count == 0) return;
-        var stoppingResources = new SortedSet<int>(dueStops.Select(step => step.Resource));
+        var stoppingResources = new SortedSet<int>(dueStops.Select(action => action.Resource));
         // Constraints on different roles can make two resources depend on each other. If every due stop would wait for
         // another due stop, none could ever begin. In that case wait only for stops that are already under way.
-        var isDeadlocked = dueStops.TrueForAll(step => GetPreviousDependents(step).Any(stoppingResources.Contains));
+        var isDeadlocked = dueStops.TrueForAll(action => GetPreviousDependents(action).Any(stoppingResources.Contains));
         if (isDeadlocked) stoppingResources.Clear();
         dueActions.RemoveAll(
-            step => IsStopOrDemote(step) && GetPreviousDependents(step)
+            action => IsStopOrDemote(action) && GetPreviousDependents(action)
                 .Any(dependent => stoppingResources.Contains(dependent) || isStopping(dependent)));
     }
 
-    private static bool IsStopOrDemote(PlannedAction step) => step.Action is AgentAction.Stop or AgentAction.Demote;
+    private static bool IsStopOrDemote(PlannedAction action) => action.Action is AgentAction.Stop or AgentAction.Demote;
 
     /// <summary>
     /// Returns the resources that depended on the action's resource in the previous configuration, and no longer do.
     /// The results are indexes in the current configuration, and omit resources that were deleted.
     /// </summary>
-    private IEnumerable<int> GetPreviousDependents(PlannedAction step)
+    private IEnumerable<int> GetPreviousDependents(PlannedAction action)
     {
-        var resource = current.Resources[step.Resource];
+        var resource = current.Resources[action.Resource];
         var previousIndex = previous.FindResource(resource.Id);
         if (previousIndex < 0) return [];
         var dependents = Dependencies.ForResource(previous.Resources[previousIndex], previous).Dependents;

@@ -48,7 +48,7 @@ internal sealed class RuleAttributes
         // A whole change lists all attributes, and so replaces the known ones.
         if (changed.IsWhole)
         {
-            hasChanged = Array.Exists(_attributesByNode, facts => facts is { Count: > 0 });
+            hasChanged = Array.Exists(_attributesByNode, attributesOfNode => attributesOfNode is { Count: > 0 });
             Array.Clear(_attributesByNode);
         }
 

@@ -153,14 +153,14 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <summary>Whether scores, attributes, tickets, remembered failures and locks may be relied on.</summary>
     internal StateFreshness StateFreshness { get; init; }
 
-    /// <inheritdoc cref="StateCurrencyTracker.CatchingUp"/>
+    /// <inheritdoc cref="StateCurrencyTracker.MembersCatchingUp"/>
     internal NodeSet CatchingUp { get; init; }
 
     /// <summary>Whether planning goes on with a replicated state that may be outdated.</summary>
     internal bool IsStale => StateFreshness is StateFreshness.Stale or StateFreshness.Disputed;
 
     /// <summary>Whether this node's replicated state is up to date, including the tickets.</summary>
-    internal bool KnowsState => AreTicketsKnown && StateFreshness == StateFreshness.Current;
+    internal bool IsStateCurrent => AreTicketsKnown && StateFreshness == StateFreshness.Current;
 
     /// <summary>True at protocol level 1, which has no node attributes, so no move waits for them.</summary>
     public bool LacksAttributes { get; init; }

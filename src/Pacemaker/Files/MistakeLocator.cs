@@ -8,13 +8,13 @@ namespace Ocf.Pacemaker;
 /// Finds the XML from which a part of the typed model was read, so that a mistake in the model can be reported with its
 /// line and column.
 /// </summary>
-internal sealed class CibPlaces
+internal sealed class MistakeLocator
 {
     private readonly ClusterFiles _files;
     private readonly Dictionary<object, XElement> _elementsByConstraint = new(ReferenceEqualityComparer.Instance);
     private readonly ILookup<string, XElement> _locationElementsById;
 
-    public CibPlaces(ClusterFiles files, SchedulerInput input)
+    public MistakeLocator(ClusterFiles files, SchedulerInput input)
     {
         _files = files;
         var constraintsByElementName = files.Constraints.ToLookup(each => each.Name.LocalName);

@@ -8,7 +8,7 @@ namespace Ocf.Cli;
 /// Defines <c>ocf resource create</c>, <c>update</c>, <c>meta</c>, <c>rename</c> and <c>delete</c>, with the syntax of
 /// <c>pcs</c>.
 /// </summary>
-internal static class ConfiguredResource
+internal static class ResourceEditCommands
 {
     public static IEnumerable<Command> CreateCommands(Terminal terminal)
     {
@@ -24,19 +24,19 @@ internal static class ConfiguredResource
         id.CompleteResources();
         yield return EditCommand.Create(
             "update", "Change settings of a resource; an empty value resets one", [id, settings], terminal,
-            parsed => EditOn(
+            parsed => PairWithSubject(
                 BuildUpdate(parsed.GetRequiredValue(id), parsed.GetValue(settings) ?? []), parsed.GetValue(id)));
         yield return CreateMetaCommand(id, terminal);
         var newId = new Argument<string>("NEW-ID") { Description = "Its new id" };
         yield return EditCommand.Create(
             "rename", "Give a resource or group another id; it restarts only if its agent knows it by the id",
             [id, newId], terminal,
-            parsed => EditOn(
+            parsed => PairWithSubject(
                 new RenameResource(parsed.GetRequiredValue(id), parsed.GetRequiredValue(newId)),
                 parsed.GetValue(newId)));
         yield return EditCommand.Create(
             "delete", "Stop a resource or group, and take it out of the cluster with its constraints", [id],
-            terminal, parsed => EditOn(new DeleteResource(parsed.GetRequiredValue(id)), subject: null));
+            terminal, parsed => PairWithSubject(new DeleteResource(parsed.GetRequiredValue(id)), subject: null));
     }
 
     /// <summary>
@@ -48,7 +48,7 @@ internal static class ConfiguredResource
             : new PcsResourceEdit(["update", id, .. settings]);
 
     /// <summary>Pairs an edit with the resource that <see cref="EditCommand"/> then waits for, if any.</summary>
-    private static ValueTask<(FileEdit Edit, string? Subject)> EditOn(FileEdit edit, string? subject) =>
+    private static ValueTask<(FileEdit Edit, string? Subject)> PairWithSubject(FileEdit edit, string? subject) =>
         new((edit, subject));
 
     private static Command CreateMetaCommand(Argument<string> id, Terminal terminal)
@@ -66,7 +66,8 @@ internal static class ConfiguredResource
                 ["delete", var name] => [$"{name}="],
                 var assignments => assignments,
             };
-            return EditOn(BuildUpdate(parsed.GetRequiredValue(id), ["meta", .. settings]), parsed.GetValue(id));
+            return PairWithSubject(
+                BuildUpdate(parsed.GetRequiredValue(id), ["meta", .. settings]), parsed.GetValue(id));
         });
     }
 }

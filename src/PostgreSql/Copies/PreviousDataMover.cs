@@ -16,13 +16,13 @@ namespace Ocf.PostgreSql;
 /// mount. If the home is on another mount, <c>Disks.GetPathOnSameMount</c> substitutes a path inside the source folder.
 /// </para>
 /// </remarks>
-internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
+internal sealed class PreviousDataMover(ServerPaths paths, ServerPrograms programs)
 {
     /// <summary>The folder for data that is kept for the operator.</summary>
-    public const string SetAside = "set-aside";
+    public const string SetAsideFolderName = "set-aside";
 
     /// <summary>The folder for data that is deleted once the new copy is consistent.</summary>
-    private const string Outdated = "outdated";
+    private const string OutdatedFolderName = "outdated";
 
     private static readonly string[] ConfigFileNames =
         ["postgresql.conf", "postgresql.auto.conf", "pg_hba.conf", "pg_ident.conf"];
@@ -36,10 +36,10 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
         [.. OwnedFiles.TablespacesOf(paths.Data).Values.Union(RebuildMark.Read(paths)?.Tablespaces ?? [])];
 
     /// <summary>A fresh path, named after the current time, at which data can be set aside.</summary>
-    public string NewSetAsidePath => paths.InHome($"{SetAside}/data-{Timestamp}");
+    public string NewSetAsidePath => paths.InAgentFolder($"{SetAsideFolderName}/data-{Timestamp}");
 
     /// <summary>Where release 0.3.0 has saved the operator's files during a repair.</summary>
-    private string LegacyOperatorFiles => paths.InHome("own-files");
+    private string LegacyOperatorFiles => paths.InAgentFolder("own-files");
 
     private static string Timestamp => $"{DateTime.UtcNow:yyyyMMdd'T'HHmmss.fff}Z";
 
@@ -50,16 +50,18 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
     public void SetWalAside(string[] files, int timeline, ulong fork)
     {
         var inHome =
-            paths.InHome($"{SetAside}/wal-{timeline}-{DatabaseCopyFormatter.FormatLsn(fork).Replace('/', '-')}");
+            paths.InAgentFolder(
+                $"{SetAsideFolderName}/wal-{timeline}-{DatabaseCopyFormatter.FormatLsn(fork).Replace('/', '-')}");
         // Prefer a folder on the disk of the WAL, and fall back to the agent's own folder.
         string[] places = [Disks.GetPathOnSameMount(paths.Wal, paths, inHome), inHome];
-        var folder = Array.Find(places, each => ShortageIn(each) is null) ?? throw new IOException(ShortageIn(inHome));
+        var folder = Array.Find(places, each => DescribeShortageIn(each) is null)
+            ?? throw new IOException(DescribeShortageIn(inHome));
         CopyInto(folder, files);
         ServerLog.Write($"the WAL that only this copy has is in {folder}");
 
         // Returns why the place has no room, or null. What an earlier attempt has copied there needs no more room.
-        string? ShortageIn(string setAsidePath) =>
-            Disks.FindShortage((setAsidePath, files.Sum(Libc.AllocatedBytesOf) - OwnedFiles.Wal(setAsidePath).Bytes));
+        string? DescribeShortageIn(string setAsidePath) =>
+            Disks.FindShortage((setAsidePath, files.Sum(Libc.GetAllocatedBytes) - OwnedFiles.Wal(setAsidePath).Bytes));
     }
 
     /// <summary>
@@ -67,7 +69,8 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
     /// it.
     /// </summary>
     public void SetConfigurationAside() => new OwnedFiles(paths.Data, name => ConfigFileNames.Contains(name))
-        .MoveTo(Disks.GetPathOnSameMount(paths.Data, paths, paths.InHome($"{SetAside}/configuration-{Timestamp}")));
+        .MoveTo(Disks.GetPathOnSameMount(
+            paths.Data, paths, paths.InAgentFolder($"{SetAsideFolderName}/configuration-{Timestamp}")));
 
     /// <summary>
     /// Puts back the files that release 0.3.0 moved out of the data directory during a repair that it did not finish.
@@ -81,9 +84,9 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
         }
 
         if (!Directory.Exists(LegacyOperatorFiles)) return;
-        DurableFile.CreateDirectory(paths.InHome(SetAside));
-        Disks.Rename(LegacyOperatorFiles, paths.InHome($"{SetAside}/files-{Timestamp}"));
-        Disks.Sync(paths.Home);
+        DurableFile.CreateDirectory(paths.InAgentFolder(SetAsideFolderName));
+        Disks.Rename(LegacyOperatorFiles, paths.InAgentFolder($"{SetAsideFolderName}/files-{Timestamp}"));
+        Disks.Sync(paths.AgentFolder);
     }
 
     /// <summary>
@@ -103,7 +106,7 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
         var destinationPath = mark switch
         {
             // No rebuild was under way, so the data is complete.
-            null => isMerelyOutdated ? paths.InHome($"{Outdated}/{Timestamp}") : keptDataPath,
+            null => isMerelyOutdated ? paths.InAgentFolder($"{OutdatedFolderName}/{Timestamp}") : keptDataPath,
             // An interrupted clearing continues with the same destination.
             { Stage: RebuildStage.Clearing } => mark.Aside,
             // In the stages Creating and Copying, the new data is written to separate staging folders. So if the data
@@ -147,7 +150,7 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
     }
 
     /// <summary>Returns where <see cref="MoveDataAway"/> has put the WAL when it was called with that path.</summary>
-    public string WalIn(string setAsidePath) =>
+    public string GetMovedWalPath(string setAsidePath) =>
         Path.Combine(Disks.GetPathOnSameMount(paths.Wal, paths, setAsidePath), WalLink == "" ? "data/pg_wal" : "wal");
 
     /// <summary>Undoes <see cref="MoveDataAway"/>.</summary>
@@ -160,7 +163,7 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
             MoveBack(
                 OwnedFiles.Tablespace(
                     $"{Disks.GetPathOnSameMount(folder, paths, setAsidePath)}/tablespace-{oid}", paths), folder);
-        MoveBack(OwnedFiles.Wal(WalIn(setAsidePath)), paths.Wal);
+        MoveBack(OwnedFiles.Wal(GetMovedWalPath(setAsidePath)), paths.Wal);
         MoveBack(data, paths.Data);
 
         static void MoveBack(OwnedFiles part, string folder)
@@ -183,11 +186,11 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
         RebuildMark.Remove(paths);
         foreach (var folder in folders)
         {
-            DeleteOutdated(Disks.AgentPathIn(folder, Outdated));
+            DeleteOutdated(Disks.AgentPathIn(folder, OutdatedFolderName));
             Disks.RemoveIfEmpty(Path.Combine(folder, Disks.AgentFolderName));
         }
 
-        DeleteOutdated(paths.InHome(Outdated));
+        DeleteOutdated(paths.InAgentFolder(OutdatedFolderName));
     }
 
     /// <summary>

@@ -14,13 +14,13 @@ namespace Ocf.Pacemaker;
 /// with the shorter fixed delay, and is meant to win. It is sure to win only if the slow node's shortest delay exceeds
 /// the fast node's longest by the head start.
 /// </remarks>
-internal static class PillRace
+internal static class PoisonPillDelayAdjuster
 {
     /// <summary>Returns the cluster with delays that let one node win the race, and reports each change.</summary>
     public static ClusterConfiguration AdjustDelays(
         ClusterConfiguration cluster, Attributes options, ImportLedger ledger)
     {
-        if (!cluster.Quorum.TwoNode || GetRacers(cluster) is not [var fast, var slow]) return cluster;
+        if (!cluster.Quorum.TwoNode || ListNodesByDelay(cluster) is not [var fast, var slow]) return cluster;
         var headStart = TimeSpan.FromSeconds(Math.Ceiling(fast.Pill.Timeout.TotalSeconds / 4));
         var hasPriority = cluster.Properties.PriorityFencingDelay > TimeSpan.Zero
             && cluster.Groups.Any(group => group.Priority != 0);
@@ -43,10 +43,10 @@ internal static class PillRace
             cluster = cluster.WithDevices(device => device.IsPoisonPill ? device with { DelayMax = default } : device);
             var delays = slow.Pill.Delays.ToArray();
             // Ask again for the fast node's longest delay, because dropping the random delays may have shortened it.
-            var fastWithoutRandomDelay = GetRacers(cluster)[0];
+            var fastWithoutRandomDelay = ListNodesByDelay(cluster)[0];
             delays[slow.Node.Index] = fastWithoutRandomDelay.MaxDelay + headStart;
             cluster = cluster.WithDevices(each => each.Id == slow.Pill.Id ? each with { Delays = delays } : each);
-            ledger.Add(
+            ledger.AddRemark(
                 slow.Pill.Id, ImportImpact.Fencing,
                 $"the delay of {slow.Pill.Id}, up to {TimeText.Write(slow.MaxDelay)}, "
                 + $"became a fixed {TimeText.Write(delays[slow.Node.Index])} for "
@@ -63,7 +63,7 @@ internal static class PillRace
     /// </summary>
     private static ClusterConfiguration WithSufficientPriorityDelay(ClusterConfiguration cluster, Attributes options)
     {
-        var racers = GetRacers(cluster);
+        var racers = ListNodesByDelay(cluster);
         var fast = racers[0];
         var slow = racers[1];
         // The worst case is that the slow node has the higher priority. The fast node then waits for the priority delay
@@ -80,7 +80,7 @@ internal static class PillRace
     /// <summary>
     /// Returns the nodes that can write a poison pill for the other node, the one with the shorter fixed delay first.
     /// </summary>
-    private static List<Racer> GetRacers(ClusterConfiguration cluster) =>
+    private static List<FencingNodeDelays> ListNodesByDelay(ClusterConfiguration cluster) =>
     [
         .. from node in cluster.MemberNodes.Select(each => each)
            let peer = (cluster.MemberNodes - node).Lowest
@@ -93,9 +93,9 @@ internal static class PillRace
            let maxRandomDelay = levelsUpToPill.SelectMany(level => level.Devices).Max(each => each.DelayMax)
            let latest = maxRandomDelay > earliest ? maxRandomDelay : earliest
            orderby earliest
-           select new Racer(node, pill, earliest, latest),
+           select new FencingNodeDelays(node, pill, earliest, latest),
     ];
 
     /// <summary>A node, the poison pill that it writes for its peer, and its shortest and longest delay.</summary>
-    private sealed record Racer(NodeId Node, FencingDevice Pill, TimeSpan MinDelay, TimeSpan MaxDelay);
+    private sealed record FencingNodeDelays(NodeId Node, FencingDevice Pill, TimeSpan MinDelay, TimeSpan MaxDelay);
 }

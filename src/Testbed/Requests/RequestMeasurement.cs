@@ -5,7 +5,8 @@ namespace Ocf.TestbedCli;
 
 /// <summary>The throughput and latencies of one measurement.</summary>
 /// <param name="Rate">Answers a second.</param>
-internal sealed record RequestsRow(string Name, long Rate, TimeSpan Median, TimeSpan Percentile99, TimeSpan Worst)
+internal sealed record RequestMeasurement(
+    string Name, long Rate, TimeSpan Median, TimeSpan Percentile99, TimeSpan Worst)
 {
     /// <summary>
     /// The pause before each round, because the kernel throttles realtime processes that never sleep.
@@ -14,7 +15,7 @@ internal sealed record RequestsRow(string Name, long Rate, TimeSpan Median, Time
 
     /// <summary>Runs a measurement for several rounds, and summarizes all its latencies.</summary>
     /// <param name="measure">Runs one round, and returns the latency of each request in ticks.</param>
-    public static RequestsRow Measure(string name, int rounds, Func<long[]> measure)
+    public static RequestMeasurement Measure(string name, int rounds, Func<long[]> measure)
     {
         var latencies = new List<long>();
         var clock = new Stopwatch();
@@ -29,6 +30,6 @@ internal sealed record RequestsRow(string Name, long Rate, TimeSpan Median, Time
         var rate = (long)(latencies.Count / clock.Elapsed.TotalSeconds);
         long[] sorted = [.. latencies.Order()];
         TimeSpan LatencyAt(int percentile) => new(LimitJudge.Percentile(sorted, percentile));
-        return new RequestsRow(name, rate, LatencyAt(50), LatencyAt(99), LatencyAt(100));
+        return new RequestMeasurement(name, rate, LatencyAt(50), LatencyAt(99), LatencyAt(100));
     }
 }

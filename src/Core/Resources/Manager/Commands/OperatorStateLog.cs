@@ -20,7 +20,7 @@ namespace Ocf.Resources;
 /// </list>
 /// Only the coordinator writes the group and head entries, so it knows their future values without reading them back.
 /// </remarks>
-internal sealed class DecisionLog(ManagerView view)
+internal sealed class OperatorStateLog(ManagerView view)
 {
     private const string HeadKey = ClusterEntry.Decisions + "head";
     private const string GroupKeyPrefix = ClusterEntry.Decisions + "group/";
@@ -31,7 +31,7 @@ internal sealed class DecisionLog(ManagerView view)
 
     // The last notification from the replicated log. Its WholeIn is the id of the view in which the log has caught up
     // (default if none), and its IsAgreed says that its entries are committed.
-    private DecisionsLogged _lastLogReport = new(Entries: [], WholeIn: default, IsAgreed: true);
+    private DecisionsLogged _lastNotification = new(Entries: [], WholeIn: default, IsAgreed: true);
     private bool _hasRequestedCatchUp;
 
     // The group and head entries as they will be once this view's writes are applied; null before the first write.
@@ -44,7 +44,7 @@ internal sealed class DecisionLog(ManagerView view)
     public IReadOnlyList<Regrouping> Regroupings { get; private set; } = [];
 
     /// <summary>Whether this node's log is known to contain everything that was committed before its view.</summary>
-    public bool IsCaughtUp => _hasRequestedCatchUp && _lastLogReport.WholeIn == view.Id;
+    public bool IsCaughtUp => _hasRequestedCatchUp && _lastNotification.WholeIn == view.Id;
 
     /// <summary>Whether the log has yet to respond to the last write or query.</summary>
     public bool IsResponsePending { get; private set; }
@@ -58,14 +58,14 @@ internal sealed class DecisionLog(ManagerView view)
 
     /// <summary>Whether the log holds this version of the state, and no later leader can undo it.</summary>
     public bool IsCommitted(OperatorState state) =>
-        IsCaughtUp && _lastLogReport.IsAgreed && State?.Version == state.Version;
+        IsCaughtUp && _lastNotification.IsAgreed && State?.Version == state.Version;
 
     public void OnLogged(DecisionsLogged logged)
     {
         // The log reports that it has caught up in the current view only after RequestCatchUp.
         var isCaughtUpInThisView = logged.WholeIn != default && logged.WholeIn == view.Id;
         Invariant.That(!isCaughtUpInThisView || _hasRequestedCatchUp);
-        _lastLogReport = logged;
+        _lastNotification = logged;
         IsResponsePending = false;
         State = ReadState(logged);
         Regroupings = [.. logged.Entries.Where(IsRegrouping).Select(each => DecodePayload(each).Unpack<Regrouping>())];
@@ -92,11 +92,12 @@ internal sealed class DecisionLog(ManagerView view)
     }
 
     /// <summary>Builds the write that stores one part of a regrouping. The keys sort by revision.</summary>
-    public static StateAction BuildRegroupingWrite(Regrouping change, int part) => new(
+    public static StateAction BuildRegroupingWrite(Regrouping regrouping, int part) => new(
         StateActionKind.Set,
         string.Create(
-            CultureInfo.InvariantCulture, $"{RegroupingKeyPrefix}{change.Revision:D20}-{change.Ids:x16}-{part}"),
-        Convert.ToBase64String(change.Pack().Bytes.Span));
+            CultureInfo.InvariantCulture,
+            $"{RegroupingKeyPrefix}{regrouping.Revision:D20}-{regrouping.Ids:x16}-{part}"),
+        Convert.ToBase64String(regrouping.Pack().Bytes.Span));
 
     /// <summary>Asks the log, once per view, to report when it has caught up (<see cref="IsCaughtUp"/>).</summary>
     public void RequestCatchUp(Effects effects)
@@ -115,7 +116,7 @@ internal sealed class DecisionLog(ManagerView view)
     {
         Invariant.That(view.IsCoordinator && IsCaughtUp && state.Epoch >= view.Id.Packed);
         var previousEntries = new SortedDictionary<string, string?>(StringComparer.Ordinal);
-        foreach (var entry in _expectedEntries ?? _lastLogReport.Entries.Where(each => !IsRegrouping(each)))
+        foreach (var entry in _expectedEntries ?? _lastNotification.Entries.Where(each => !IsRegrouping(each)))
             previousEntries.Add(entry.Key, entry.Value);
         _expectedEntries = [.. BuildEntries(state)];
         // Each current entry is removed from the previous ones, which leaves only the entries to delete.
@@ -150,7 +151,7 @@ internal sealed class DecisionLog(ManagerView view)
     {
         var lastAppliedRevision = state.Followed;
         // Regroupings sort first among the entries, so Zip pairs each such entry with its decoded regrouping.
-        return _lastLogReport.Entries.Zip(Regroupings, (entry, regrouping) => (entry.Key, regrouping.Revision))
+        return _lastNotification.Entries.Zip(Regroupings, (entry, regrouping) => (entry.Key, regrouping.Revision))
             .Where(each => each.Revision <= lastAppliedRevision)
             .Select(each => new StateAction(StateActionKind.Remove, each.Key));
     }
@@ -196,7 +197,7 @@ internal sealed class DecisionLog(ManagerView view)
             var payload = new Payload(Convert.FromBase64String(write.Value));
             // A regrouping's Heirs map old ids to new ones. Each must name the new id (To) that inherits the commands.
             if (write.Key.StartsWith(RegroupingKeyPrefix, StringComparison.Ordinal))
-                return payload.DecodesAs<Regrouping>(change => change.Heirs.All(each => each.To != ""));
+                return payload.DecodesAs<Regrouping>(regrouping => regrouping.Heirs.All(each => each.To != ""));
             return payload.DecodesAs<OperatorState>(part => part.IsPlausible && FitsKey(part, write.Key));
         }
 

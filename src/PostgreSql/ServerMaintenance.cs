@@ -10,7 +10,8 @@ namespace Ocf.PostgreSql;
 /// archiving, disk space and settings. Safety does not depend on them, so a failure is only shown in the status.
 /// </summary>
 /// <param name="wake">Called on any thread when a check in the background has ended.</param>
-internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLink cluster, NodeId self, Action wake)
+internal sealed class ServerMaintenance(
+    ServerPaths paths, ManagedServer server, ClusterLink cluster, NodeId self, Action wake)
     : IDisposable
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
@@ -25,7 +26,9 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     /// <summary>The last measurement. <see cref="Room"/> differs when a primary's disk is first found full.</summary>
     private DiskRoom _lastRoom;
 
-    /// <summary>The digest of the primary's settings at the last call. This copy's settings are compared to it.</summary>
+    /// <summary>
+    /// The digest of the primary's settings at the last call. This copy's settings are compared to it.
+    /// </summary>
     private string _primarySettingsDigest = "";
 
     /// <summary>The warnings and errors of the last run; empty if there are none.</summary>
@@ -41,7 +44,7 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     public bool OwnsArchive => _archiveOwnership.IsOwnershipProven;
 
     /// <summary>Set by the keeper when the parameters have changed, to run the maintenance at once.</summary>
-    public bool IsDue { get; set; }
+    public bool IsRunRequested { get; set; }
 
     /// <summary>
     /// Runs the maintenance every <see cref="Interval"/>, or earlier if something has changed. It runs at once when the
@@ -52,9 +55,10 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     {
         // The states are ordered Down, Starting, Standby, Primary. Only the last two accept sessions.
         var wasDownOrStarting = _lastServerState < ServerState.Standby;
-        var hasAdvancedState = wasDownOrStarting && local.Server > _lastServerState;
-        var mustRunNow = IsDue || _archiveOwnership.HasPendingResult || _primarySettingsDigest != cluster.SettingsDigest
-            || hasAdvancedState;
+        var hasStartedOrOpened = wasDownOrStarting && local.Server > _lastServerState;
+        var mustRunNow =
+            IsRunRequested || _archiveOwnership.HasPendingResult || _primarySettingsDigest != cluster.SettingsDigest
+            || hasStartedOrOpened;
         // As a standby, this copy listed the settings in which it differed from its primary. Now that it is the primary
         // itself, that list is void.
         if (local.Server == ServerState.Primary && Facts is { Differing: [_, ..] })
@@ -62,7 +66,7 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
 
         _lastServerState = local.Server;
         _primarySettingsDigest = cluster.SettingsDigest;
-        IsDue = false;
+        IsRunRequested = false;
         if (local.Server == ServerState.Down)
         {
             Fault = "";

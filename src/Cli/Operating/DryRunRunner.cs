@@ -4,7 +4,7 @@ namespace Ocf.Cli;
 
 /// <summary>Prints dry runs, and asks or warns before a command whose dry run finds harm.</summary>
 /// <param name="commandText">The command, such as "move vip bob".</param>
-internal sealed class Previews(string commandText, string? socket, Terminal terminal, CancellationToken stop)
+internal sealed class DryRunRunner(string commandText, string? socket, Terminal terminal, CancellationToken stop)
 {
     /// <summary>
     /// How long the check before a command may take. An unresponsive member must not delay the command that is meant to

@@ -9,11 +9,11 @@ namespace Ocf.Real;
 /// port or a file. Each is watched for as long as the agent reports the resource as running.
 /// </summary>
 /// <param name="report">Called when a watched object disappears.</param>
-internal sealed class ResourceProcesses(ClusterConfiguration configuration, Action<ResourceProcessEnded> report)
+internal sealed class ResourceWatcher(ClusterConfiguration configuration, Action<ResourceProcessEnded> report)
     : IDisposable
 {
     /// <summary>The watches, each with the id of the last agent call that found the resource running.</summary>
-    private readonly Dictionary<(string Resource, Sign Sign), (PassiveWatch Watch, long Call)> _watched = [];
+    private readonly Dictionary<(string Resource, WatchTarget Sign), (PassiveWatch Watch, long Call)> _watched = [];
 
     /// <summary>Starts, keeps or ends a resource's watches, according to the result of an agent's action.</summary>
     public void OnAgentEnded(AgentCall call, AgentReply reply)
@@ -29,7 +29,7 @@ internal sealed class ResourceProcesses(ClusterConfiguration configuration, Acti
                 if (!AgentVerdict.LeavesRunning(call.Action, reply)) continue;
 
                 // Start a new watch, unless the existing one is still running.
-                if (watch is not { IsOver: false }) watch = create().Start(() => OnWatchEnded(key));
+                if (watch is not { IsOver: false }) watch = create().Start(() => OnTargetDisappeared(key));
                 _watched[key] = (watch, call.Id);
             }
     }
@@ -56,7 +56,7 @@ internal sealed class ResourceProcesses(ClusterConfiguration configuration, Acti
     }
 
     /// <summary>Lists the objects that a resource's options name, each with a factory for its watch.</summary>
-    private static IEnumerable<(Sign Sign, Func<PassiveWatch> Create)> ListWatches(WatchOptions watch)
+    private static IEnumerable<(WatchTarget Sign, Func<PassiveWatch> Create)> ListWatches(WatchOptions watch)
     {
         if (watch.PidFile != "")
             yield return (new("its process has ended", watch.PidFile), () => new ProcessWatch(watch.PidFile));
@@ -68,13 +68,13 @@ internal sealed class ResourceProcesses(ClusterConfiguration configuration, Acti
             yield return (new("its file has vanished", watch.File), () => PresenceWatch.ForFile(watch.File));
     }
 
-    private bool IsConfigured((string Resource, Sign Sign) key)
+    private bool IsConfigured((string Resource, WatchTarget Sign) key)
     {
         var index = configuration.FindResource(key.Resource);
         return index >= 0 && ListWatches(configuration.Resources[index].Watch).Any(each => each.Sign == key.Sign);
     }
 
-    private void OnWatchEnded((string Resource, Sign Sign) key)
+    private void OnTargetDisappeared((string Resource, WatchTarget Sign) key)
     {
         lock (_watched)
         {
@@ -87,5 +87,5 @@ internal sealed class ResourceProcesses(ClusterConfiguration configuration, Acti
     /// <summary>Identifies one watched object of a resource.</summary>
     /// <param name="Reason">The failure reason to report when the object disappears.</param>
     /// <param name="Location">The file, control group or port.</param>
-    private readonly record struct Sign(string Reason, string Location);
+    private readonly record struct WatchTarget(string Reason, string Location);
 }
