@@ -12,7 +12,7 @@ internal static class HistoryCommand
 {
     public static Command Create(Terminal terminal)
     {
-        var file = new Argument<string>("HISTORY") { Description = "JSON lines; see docs/develop/groups.md" };
+        var file = new Argument<string>("HISTORY") { Description = "JSON lines; see docs/reference/client-groups.md" };
         var sameView = new Option<bool>("--same-view")
         {
             Description = "A message may arrive in a later view than that in which it was sent",

@@ -19,10 +19,10 @@ public enum OnFail
     /// <summary>The resource is left as it is until an operator cleans it up.</summary>
     Block,
 
-    /// <summary>The resource is stopped, and starts nowhere until an operator cleans it up.</summary>
+    /// <summary>The resource is stopped, and starts nowhere until a cleanup or its failure timeout.</summary>
     Stop,
 
-    /// <summary>Everything leaves the node, until an operator cleans the resource up.</summary>
+    /// <summary>Everything leaves the node, until a cleanup or the resource's failure timeout.</summary>
     Standby,
 
     /// <summary>The node is fenced.</summary>

@@ -140,8 +140,8 @@ internal sealed class OrderGuard(SchedulerModel model)
         }
 
         // The last instance of the provider is ending. The user must first end on all nodes in three cases:
-        // - the provider is not a clone (HasSoleProvider);
-        // - the user restarts whenever an instance of the provider starts;
+        // - the provider is not a clone (HasSoleProvider),
+        // - the user restarts whenever an instance of the provider starts, or
         // - the only provider is disabled, and so will not return.
         var isDisabled = requirement.Providers is [_] && !situation.IsWanted[model.GroupOf(provider.Resource).Index];
         if (requirement.HasSoleProvider || requirement.RestartsWithAnyInstance || isDisabled) return situation.Members;
