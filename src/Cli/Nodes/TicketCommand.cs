@@ -60,7 +60,6 @@ internal static class TicketCommand
         var dryRun = ChangeCommand.DryRunOption();
         var isGrant = state == AttributeName.Granted;
         var isRevoke = state is null;
-        var isStandby = !isGrant && !isRevoke;
         var noWait = new Option<bool>("--no-wait") { Description = "End when the arbiters have stored the command" };
         var force = new Option<bool>("--force") { Description = "Do not check other sites before the first grant" };
         Option[] options = [dryRun];
@@ -75,17 +74,7 @@ internal static class TicketCommand
             var label = $"{word} {ticketAttribute.Owner}";
             var socket = parsed.GetValue<string?>("--socket");
             var isArbitrated = (await tickets.ListAsync(stop)).Any(each => each.Ticket == ticketAttribute.Owner);
-            if (isArbitrated && isStandby)
-                throw new CommandFailure(
-                    ExitCode.Usage,
-                    "an arbitrated ticket has no standby; 'ocf ticket revoke' stops its resources cleanly");
-
-            // Check a manual ticket's name, but allow revoking a held ticket that no constraint needs any more.
-            var revokesHeldManualTicket =
-                !isArbitrated && isRevoke && await cluster.State.GetAsync(ticketAttribute.Key, stop) is not null;
-            if (!isArbitrated && !revokesHeldManualTicket)
-                await RequireTicketIsUsedAsync(
-                    ticketAttribute.Owner, new RunningCluster(socket, LocalNode.Timeout, stop));
+            await RequireValidChangeAsync(cluster, ticketAttribute, state, isArbitrated, socket, stop);
             if (parsed.GetValue(dryRun))
             {
                 var previews = new DryRunRunner(label, socket, terminal, stop);
@@ -117,6 +106,25 @@ internal static class TicketCommand
                 $"{word} {ticketAttribute.Owner}", parsed.GetValue<string?>("--socket"), terminal, stop)
                 .ConfirmIfHarmfulAsync(new PreviewAttribute(ticketAttribute.Key, state));
         }
+    }
+
+    /// <summary>Refuses a standby for an arbitrated ticket, and a manual ticket that no constraint names.</summary>
+    private static async Task RequireValidChangeAsync(
+        Cluster cluster, AttributeName ticketAttribute, string? state, bool isArbitrated, string? socket,
+        CancellationToken stop)
+    {
+        var isRevoke = state is null;
+        var isStandby = state != AttributeName.Granted && !isRevoke;
+        if (isArbitrated && isStandby)
+            throw new CommandFailure(
+                ExitCode.Usage,
+                "an arbitrated ticket has no standby; 'ocf ticket revoke' stops its resources cleanly");
+
+        // Check a manual ticket's name, but allow revoking a held ticket that no constraint needs any more.
+        var revokesHeldManualTicket =
+            !isArbitrated && isRevoke && await cluster.State.GetAsync(ticketAttribute.Key, stop) is not null;
+        if (!isArbitrated && !revokesHeldManualTicket)
+            await RequireTicketIsUsedAsync(ticketAttribute.Owner, new RunningCluster(socket, LocalNode.Timeout, stop));
     }
 
     /// <summary>Polls an arbitrated ticket until it has this state, or until the command times out.</summary>

@@ -95,7 +95,8 @@ public sealed class ClusterBarrier : IClusterBarrier
                     enter,
                     confirmationTimeout.Token,
                     expectsMore: HandleFenceRequest,
-                    onSent: call => backgroundTasks.Add(WithdrawWhenCancelledAsync(call)))
+                    onSent: call =>
+                        backgroundTasks.Add(WithdrawWhenCancelledAsync(call, withdrawal, confirmationTimeout)))
                 .ConfigureAwait(false);
             // A refusal to fence does not matter if the barrier has released the parties all the same.
             if (fenceRefusal is null || response.Outcome == BarrierOutcome.Released) return response;
@@ -117,16 +118,6 @@ public sealed class ClusterBarrier : IClusterBarrier
             await Task.WhenAll(backgroundTasks).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
-        async Task WithdrawWhenCancelledAsync(ulong call)
-        {
-            await Task.Delay(Timeout.Infinite, withdrawal.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            // If confirmationTimeout is cancelled, the finally block above has run: there is nothing left to withdraw.
-            if (confirmationTimeout.IsCancellationRequested) return;
-            confirmationTimeout.CancelAfter(WithdrawalTimeout);
-            await _session.CallAsync<WithdrawalTaken>(new WithdrawFromBarrier(call), confirmationTimeout.Token)
-                .ConfigureAwait(false);
-        }
-
         // Returns true if the response only asks for fencing, so that the final response is still to come.
         bool HandleFenceRequest(BarrierTold response)
         {
@@ -141,6 +132,18 @@ public sealed class ClusterBarrier : IClusterBarrier
             fenceRefusal = reason;
             await withdrawal.CancelAsync().ConfigureAwait(false);
         }
+    }
+
+    /// <summary>Withdraws the call that entered the barrier, once <paramref name="withdrawal"/> is cancelled.</summary>
+    private async Task WithdrawWhenCancelledAsync(
+        ulong call, CancellationTokenSource withdrawal, CancellationTokenSource confirmationTimeout)
+    {
+        await Task.Delay(Timeout.Infinite, withdrawal.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        // If confirmationTimeout is cancelled, WaitAsync's finally block has run: there is nothing left to withdraw.
+        if (confirmationTimeout.IsCancellationRequested) return;
+        confirmationTimeout.CancelAfter(WithdrawalTimeout);
+        await _session.CallAsync<WithdrawalTaken>(new WithdrawFromBarrier(call), confirmationTimeout.Token)
+            .ConfigureAwait(false);
     }
 
     /// <summary>Fences a late node.</summary>

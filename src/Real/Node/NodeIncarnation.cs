@@ -85,11 +85,8 @@ internal sealed class NodeIncarnation(
             return new IncarnationEnd(Code: 0, replacement);
         var key = options.LoadKey(settings, configuration);
         configuration = configuration with { Agreed = revision ?? DetermineRevision(file, files) };
-        // Mark the fence devices that cut only storage, and so need unfencing. Each device's agent declares that, and
-        // UnfencingAgents remembers on disk what the agents have declared before.
         var unfencing = new UnfencingAgents(dataDirectory.Location);
-        using (var devices = new FenceBench(configuration, options.FenceAgentFolder))
-            configuration = await devices.ApplyDeviceScopesAsync(unfencing.Read()).ConfigureAwait(false);
+        configuration = await MarkUnfencingDevicesAsync(configuration, unfencing).ConfigureAwait(false);
 
         // Build the node, once this machine has the node's network address.
         using var log = new NodeLog(logStream, options.LogFormat, name);
@@ -117,18 +114,8 @@ internal sealed class NodeIncarnation(
             why => log.Warning("clients", why));
         SubscribeToEvents(node, events, clusterFile, log);
         WatchFenceAgents(node, clusterFile, unfencing, log);
-        clusterFile.Installed += access =>
-        {
-            if (control.ApplyAccess(CreateAccessRules(access, log)) is { } why) log.Error("config", why);
-        };
-        // The revision that the previous incarnation handed over may not be on disk yet, so write it now. An empty Text
-        // means that the file was edited by hand, and so is not a revision.
-        if (revision is { Text: not "" })
-        {
-            clusterFile.Persist(new NextConfiguration(file, revision), PreviousEnd.IsUnwritten);
-            // Members apply a revision one after the other, so do not log that their configurations differ for a while.
-            events.ExpectDifferences();
-        }
+        FollowAccessRules(clusterFile, control, log);
+        PersistHandedOverRevision(file, revision, clusterFile, events);
 
         StartNode(node, clusterFile, configuration, dataDirectory, log);
         var incarnationEnd = await _ended.Task.ConfigureAwait(false);
@@ -136,6 +123,39 @@ internal sealed class NodeIncarnation(
         var end = await FinishFileWritesAsync(incarnationEnd, clusterFile, log).ConfigureAwait(false);
         if (_departure is { } departure) await FinishLeavingAsync(departure, node, control).ConfigureAwait(false);
         return end with { AwaitedReserve = _departure is { AwaitsSpace: true } ? node.Reserve : null };
+    }
+
+    /// <summary>
+    /// Marks the fence devices that cut only storage, and so need unfencing. Each device's agent declares that, and
+    /// <see cref="UnfencingAgents"/> remembers on disk what the agents have declared before.
+    /// </summary>
+    private async Task<ClusterConfiguration> MarkUnfencingDevicesAsync(
+        ClusterConfiguration configuration, UnfencingAgents unfencing)
+    {
+        using var devices = new FenceBench(configuration, options.FenceAgentFolder);
+        return await devices.ApplyDeviceScopesAsync(unfencing.Read()).ConfigureAwait(false);
+    }
+
+    /// <summary>Applies the access rules of each newly installed file to the control socket.</summary>
+    private static void FollowAccessRules(ClusterFilePort clusterFile, ControlServer control, NodeLog log)
+    {
+        clusterFile.Installed += access =>
+        {
+            if (control.ApplyAccess(CreateAccessRules(access, log)) is { } why) log.Error("config", why);
+        };
+    }
+
+    /// <summary>Writes the revision that the previous incarnation handed over, which may not be on disk yet.</summary>
+    private void PersistHandedOverRevision(
+        byte[] file, AgreedText? revision, ClusterFilePort clusterFile, NodeEvents events)
+    {
+        // An empty Text means that the file was edited by hand, and so is not a revision.
+        if (revision is { Text: not "" })
+        {
+            clusterFile.Persist(new NextConfiguration(file, revision), PreviousEnd.IsUnwritten);
+            // Members apply a revision one after the other, so do not log that their configurations differ for a while.
+            events.ExpectDifferences();
+        }
     }
 
     /// <summary>Starts the node and its background checks, and reports to the log and systemd that it runs.</summary>

@@ -261,26 +261,9 @@ internal sealed class SimNode : IWorldPart, IClock
         LeftCleanly = false;
         _awaitsSpace = false;
         Clients = new SimClients { LossCount = Clients.LossCount };
-        Ports ports =
-            new(this, Installation, Disk, _world.FenceDevices.PortOf(Id), Agents, Clients, new SimPinger(_world, this))
-            {
-                ClusterFile = ClusterFile,
-                BootNotes = _bootNotes.ForBoot(BootCount),
-                Witnesses = new SimWitnessPort(_world, this),
-            };
-        // Create the host with a fresh set of components. Speaks is the range of protocol levels that it supports, and
-        // Evidence is the machine's record of the cluster and generation to which its cluster file belongs.
+        var ports = CreatePorts();
         var now = _world.Simulation.Now;
-        var stack = _world.BuildStack(Id);
-        var host = new NodeHost(Id, stack, ports, _world)
-        {
-            Speaks = Installation.OnDaemonStarting(), Evidence = Installation.Evidence,
-            IncarnationKnownToPeers = _incarnationKnownToPeers,
-
-            // The seed of the daemon's random identities. It is a hash instead of a random choice, because shrinking a
-            // failed run simplifies the random choices, which could make two identities equal.
-            Entropy = StableHash.Mix(StableHash.Mix(StableHash.Of($"{Id}"), (ulong)SimulatedIncarnation), (ulong)now),
-        };
+        var host = CreateHost(ports, now);
         _host = host;
         _incarnationKnownToPeers = 0;
         _world.Truth.OnDaemonChanged(Id, isRunning: true, "starts its daemon");
@@ -294,6 +277,32 @@ internal sealed class SimNode : IWorldPart, IClock
             Schedule(delay: 0, NodeInput.Command, number: 0, new CarrierChanged(IsUp: false));
         new MembershipWatcher(_world, Id).Connect(_host, Clients);
         EndIfHalted(_host);
+    }
+
+    /// <summary>Creates the ports through which a new daemon reaches this machine and the world.</summary>
+    private Ports CreatePorts() =>
+        new(this, Installation, Disk, _world.FenceDevices.PortOf(Id), Agents, Clients, new SimPinger(_world, this))
+        {
+            ClusterFile = ClusterFile,
+            BootNotes = _bootNotes.ForBoot(BootCount),
+            Witnesses = new SimWitnessPort(_world, this),
+        };
+
+    /// <summary>Creates the host of a new daemon, with a fresh set of components.</summary>
+    private NodeHost CreateHost(Ports ports, long now)
+    {
+        var stack = _world.BuildStack(Id);
+        // Speaks is the range of protocol levels that the host supports, and Evidence is the machine's record of the
+        // cluster and generation to which its cluster file belongs.
+        return new NodeHost(Id, stack, ports, _world)
+        {
+            Speaks = Installation.OnDaemonStarting(), Evidence = Installation.Evidence,
+            IncarnationKnownToPeers = _incarnationKnownToPeers,
+
+            // The seed of the daemon's random identities. It is a hash instead of a random choice, because shrinking a
+            // failed run simplifies the random choices, which could make two identities equal.
+            Entropy = StableHash.Mix(StableHash.Mix(StableHash.Of($"{Id}"), (ulong)SimulatedIncarnation), (ulong)now),
+        };
     }
 
     /// <summary>Ends the daemon and nothing else: what the resource agents started goes on running.</summary>

@@ -195,6 +195,30 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
                 return OnQuorumEvent(input, effects);
             case Message or HeldTooLong:
                 return StepMessage(input, effects);
+            case RepeatDue or MemoryDue or ListenDue:
+                return StepTimer(input, effects);
+            case DiskAsked:
+                // The liveness component measures the disk's speed with this test write.
+                _acceptor.WriteDiskProbe(effects);
+                return false;
+            case Departing:
+                _agreement.WithdrawProposal(effects);
+                _state.Phase = MembershipPhase.Departed;
+                return false;
+            case Started started:
+                OnStarted(input.Now, started, effects);
+                return false;
+            default:
+                Invariant.UnknownEvent(input.Event);
+                return false;
+        }
+    }
+
+    /// <summary>Handles a timer. Returns true if the node must reconsider which view it wants.</summary>
+    private bool StepTimer(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
             case RepeatDue due:
                 _agreement.OnRetransmitTimer(input.Now, due, effects);
                 // Check for overdue members here too, because their timeout may have grown since its timer was set.
@@ -203,25 +227,11 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
                 // A timer has fired for persisting what the installed view has shown about the peers.
                 _acceptor.Persist(effects);
                 return false;
-            case DiskAsked:
-                // The liveness component measures the disk's speed with this test write.
-                _acceptor.WriteDiskProbe(effects);
-                return false;
             case ListenDue when Phase == MembershipPhase.Listening:
                 _state.Phase = MembershipPhase.Stable;
                 return true;
-            case Departing:
-                _agreement.WithdrawProposal(effects);
-                _state.Phase = MembershipPhase.Departed;
-                return false;
-            case Started started:
-                OnStarted(input.Now, started, effects);
-                return false;
-            case ListenDue:
-                // The node has already stopped listening, so the timer is outdated.
-                return false;
             default:
-                Invariant.UnknownEvent(input.Event);
+                // Only ListenDue remains. The node has already stopped listening, so the timer is outdated.
                 return false;
         }
     }

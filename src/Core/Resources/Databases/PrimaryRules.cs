@@ -46,15 +46,7 @@ internal static class PrimaryRules
 
         WalStream[] streams =
             [.. local.Streams.Where(each => IsUsable(each.Copy)).OrderBy(each => each.Copy.Node.Index)];
-
-        // A standby to which clients cannot connect becomes synchronous only if there is no other. If such a standby
-        // alone had a write, a failover would have to promote it.
-        var eligibleNodes = input.Members - input.NeverSyncNodes;
-        var hasReachableStandby =
-            streams.Any(each => eligibleNodes.Contains(each.Copy.Node) && AcceptsClients(each.Copy));
-        CopyName[] streamingCandidates = [.. streams.Select(each => each.Copy).Where(MayBeSynchronous)];
-        CopyName[] alreadySynchronous = [.. record.Rule.Awaited.Where(MayBeSynchronous)];
-        var rule = ChooseRule(input, streamingCandidates, alreadySynchronous);
+        var rule = ChooseRuleForStreams(input, state, streams, IsUsable);
 
         // Every write acknowledged under an earlier rule lies before the barrier, so a standby past it has them all.
         var hasCaughtUp = rule == record.Rule
@@ -80,15 +72,29 @@ internal static class PrimaryRules
         // Clients may be waiting while a new primary's standbys catch up, so look again soon.
         return new CopyStep.Wait(IsUrgent: !hasCaughtUp && input.Age < StandbyConnectGrace);
 
-        bool MayBeSynchronous(CopyName copy) =>
-            IsUsable(copy) && !input.NeverSyncNodes.Contains(copy.Node)
-                && (!hasReachableStandby || AcceptsClients(copy));
-
-        bool AcceptsClients(CopyName copy) => state.ReportOf(copy.Node) is { Copy.IsUnreachable: false };
-
         // A usable standby is on another allowed node, still has the named copy, and is able to follow this primary.
         bool IsUsable(CopyName copy) => (input.Nodes - input.Self).Contains(copy.Node) && state.HasCopy(copy)
             && state.ReportOf(copy.Node) is { } report && !report.Copy.CannotFollow(input.Self);
+    }
+
+    /// <summary>Finds the standbys that may be synchronous, and chooses the rule from them.</summary>
+    private static SyncRule ChooseRuleForStreams(
+        CopyInput input, DatabaseState state, WalStream[] streams, Func<CopyName, bool> isUsable)
+    {
+        // A standby to which clients cannot connect becomes synchronous only if there is no other. If such a standby
+        // alone had a write, a failover would have to promote it.
+        var eligibleNodes = input.Members - input.NeverSyncNodes;
+        var hasReachableStandby =
+            streams.Any(each => eligibleNodes.Contains(each.Copy.Node) && AcceptsClients(each.Copy));
+        CopyName[] streamingCandidates = [.. streams.Select(each => each.Copy).Where(MayBeSynchronous)];
+        CopyName[] alreadySynchronous = [.. state.Record.Rule.Awaited.Where(MayBeSynchronous)];
+        return ChooseRule(input, streamingCandidates, alreadySynchronous);
+
+        bool MayBeSynchronous(CopyName copy) =>
+            isUsable(copy) && !input.NeverSyncNodes.Contains(copy.Node)
+                && (!hasReachableStandby || AcceptsClients(copy));
+
+        bool AcceptsClients(CopyName copy) => state.ReportOf(copy.Node) is { Copy.IsUnreachable: false };
     }
 
     /// <summary>Whether the running copies on the other members together have every acknowledged write.</summary>

@@ -396,6 +396,12 @@ internal sealed class FenceAttempts(
         }
 
         Invariant.That(executor != attempt.Target && view.Contains(executor));
+        SendRequest(attempt, view, level, executor, effects);
+    }
+
+    /// <summary>Sends the fence request of a try to its executor, and sets the timer for the reply.</summary>
+    private void SendRequest(FenceAttempt attempt, View view, FencingLevel level, NodeId executor, Effects effects)
+    {
         attempt.IsExecuting = true;
         // Only a real power switch cuts the power. A watchdog, a kdump device or a fabric switch does not.
         attempt.CutsPower =

@@ -104,14 +104,7 @@ public readonly record struct Obstacle(ObstacleKind Kind, int Resource, NodeSet 
     /// <summary>Returns a sentence for operators, which includes the remedy if there is one.</summary>
     public string Describe(ClusterConfiguration configuration)
     {
-        // Check that the obstacle has the values that its sentence needs: the resource that an operator has to fix, or
-        // the nodes that are waited for.
-        var needsResource =
-            Kind is ObstacleKind.Invalid or ObstacleKind.StopFailed or ObstacleKind.Blocked or ObstacleKind.KeptDown;
-        var needsNodes = IsPassing && Kind != ObstacleKind.WaitsForFencingState;
-        Invariant.That(Resource >= 0 || !needsResource);
-        Invariant.That(!Nodes.IsEmpty || !needsNodes);
-
+        CheckRequiredValues();
         var resourceName = Resource >= 0 ? configuration.Resources[Resource].Id : "it";
         var nodeNames = string.Join(", ", Nodes.Select(configuration.NameOf));
         var cleanupAdvice = $"run 'ocf resource cleanup {resourceName}'";
@@ -163,6 +156,19 @@ public readonly record struct Obstacle(ObstacleKind Kind, int Resource, NodeSet 
                 + $"{DescribeWhyNoFencing(configuration)}: "
                 + $"stop it by hand, then {cleanupAdvice}",
         };
+    }
+
+    /// <summary>
+    /// Checks that the obstacle has the values that its sentence needs: the resource that an operator has to fix, or
+    /// the nodes that are waited for.
+    /// </summary>
+    private void CheckRequiredValues()
+    {
+        var needsResource =
+            Kind is ObstacleKind.Invalid or ObstacleKind.StopFailed or ObstacleKind.Blocked or ObstacleKind.KeptDown;
+        var needsNodes = IsPassing && Kind != ObstacleKind.WaitsForFencingState;
+        Invariant.That(Resource >= 0 || !needsResource);
+        Invariant.That(!Nodes.IsEmpty || !needsNodes);
     }
 
     private static string DescribeWhyNoFencing(ClusterConfiguration configuration) =>
