@@ -73,12 +73,26 @@ internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClon
             toClone: each =>
                 each with { Id = "", Dependent = ToCloneId(each.Dependent), Primary = ToCloneId(each.Primary) },
             getKey: each => $"{each}");
+        var foldedOrders = FoldOrders(orders, ordersAfterAnyInstance);
+
+        // Only now is it known whether the instances differ, because each FoldConstraints may have found a difference.
+        if (_instancesDiffer) return input with { Colocations = [.. input.Colocations, .. BuildAntiColocations()] };
+        return input with
+        {
+            Resources = [.. resources], Locations = locations, TicketConstraints = tickets, Colocations = colocations,
+            Orders = foldedOrders,
+        };
+    }
+
+    /// <summary>Folds the orders, and turns each order after any instance into a plain order after the clone.</summary>
+    private List<OrderConstraint> FoldOrders(List<OrderConstraint> orders, List<OrderConstraint> ordersAfterAnyInstance)
+    {
         // In Pacemaker a plain order after a clone waits for any one instance, so these orders need no sets.
         var ordersAfterClone = orders.Select(each =>
             ordersAfterAnyInstance.Contains(each)
                 ? each with { First = _cloneId, Sets = [], RequireAll = true }
                 : each);
-        var foldedOrders = FoldConstraints(
+        return FoldConstraints(
             ordersAfterClone,
             getResources: each => [.. each.Firsts, each.Then],
             toClone: each => each with
@@ -90,14 +104,6 @@ internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClon
                     : [],
             },
             getKey: each => $"{string.Join(' ', each.Firsts)} {each with { Id = "" }}");
-
-        // Only now is it known whether the instances differ, because each FoldConstraints may have found a difference.
-        if (_instancesDiffer) return input with { Colocations = [.. input.Colocations, .. BuildAntiColocations()] };
-        return input with
-        {
-            Resources = [.. resources], Locations = locations, TicketConstraints = tickets, Colocations = colocations,
-            Orders = foldedOrders,
-        };
     }
 
     private bool IsOrderAfterAnyInstance(OrderConstraint order) =>

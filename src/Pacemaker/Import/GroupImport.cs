@@ -54,7 +54,19 @@ internal static class GroupImport
             ],
         };
 
-        // Look at the options in which a member differs from its group, and report those that the merge has changed.
+        ReportChangedOptions(group, merged, memberMetas, memberOptions);
+        return merged;
+
+        // If the whole group is stopped, no member is marked as stopped by itself, so starting the group starts all.
+        bool IsMemberStarted(ResourceGroup options) => options.Started || !isStarted;
+    }
+
+    /// <summary>
+    /// Looks at the options in which a member differs from its group, and reports those that the merge has changed.
+    /// </summary>
+    private static void ReportChangedOptions(
+        ResourceGroup group, ResourceGroup merged, List<Attributes> memberMetas, List<ResourceGroup> memberOptions)
+    {
         foreach (var (meta, member) in memberMetas.Zip(memberOptions))
         foreach (var option in ResourceOptions.Group.FindDifferingOptions(member, group))
         {
@@ -67,10 +79,5 @@ internal static class GroupImport
                 option.Name, option.Name == "priority" ? ImportImpact.Operation : ImportImpact.Placement,
                 $"is an option of the whole group here: {group.Id} has {option.FormatValue(merged)}");
         }
-
-        return merged;
-
-        // If the whole group is stopped, no member is marked as stopped by itself, so starting the group starts all.
-        bool IsMemberStarted(ResourceGroup options) => options.Started || !isStarted;
     }
 }

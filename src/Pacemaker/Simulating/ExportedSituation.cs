@@ -46,17 +46,7 @@ internal static class ExportedSituation
 
         // The export is assembled from two requests to the node, so a group created between them has no option.
         var groupFields = configuration.Groups
-            .Select(group => FindNumbers(GetPropertyName(group)) ??
-            [
-                Encode(group.Started), // IsWantedField
-                Encode(group.IsLookedAfter), // IsManagedField
-                None, // PreferredField
-                0, // BannedField
-                None, // LastTargetField
-                0, // IsLockedField
-                None, // LockedNodeField
-                group.StartedMembers, // EnabledMembersField
-            ])
+            .Select(group => FindNumbers(GetPropertyName(group)) ?? GetDefaultFields(group))
             .ToList();
         var detachedNodes = DecodeNodes(situation, FindNumbers(DetachedProperty)?[0] ?? 0);
         return situation with
@@ -95,6 +85,19 @@ internal static class ExportedSituation
                select (each.Key[prefix.Length..], each.Value),
         ];
     }
+
+    /// <summary>Returns the numbers to assume for a group that has no option in the CIB.</summary>
+    private static long[] GetDefaultFields(ResourceGroup group) =>
+    [
+        Encode(group.Started), // IsWantedField
+        Encode(group.IsLookedAfter), // IsManagedField
+        None, // PreferredField
+        0, // BannedField
+        None, // LastTargetField
+        0, // IsLockedField
+        None, // LockedNodeField
+        group.StartedMembers, // EnabledMembersField
+    ];
 
     /// <summary>
     /// Fills the situation's table, which has the status of each resource on each member. Returns the promotion scores

@@ -73,7 +73,8 @@ internal static class ForecastSimulation
         if (action == AgentAction.Monitor && !status.State.IsRunning())
         {
             ban = AgentVerdict.BanForProbe(reply);
-            return WithStateAndBan(AgentVerdict.IsAbsent(reply) ? ResourceState.Stopped : ResourceState.Failed);
+            var probedState = AgentVerdict.IsAbsent(reply) ? ResourceState.Stopped : ResourceState.Failed;
+            return WithStateAndBan(status, probedState, ban, action, isFoundPromoted);
         }
 
         // A failure that on-fail ignores leaves a monitored resource as it is, and counts a start as successful.
@@ -90,21 +91,24 @@ internal static class ForecastSimulation
         // Demands holds the most severe on-fail response that the failures so far require, other than a plain restart.
         // The OnFail values are ordered by severity.
         var isMoreSevere = onFail > status.Demands && onFail != OnFail.Restart;
-        return WithStateAndBan(StateAfterFailure(action, onFail, status.State)) with
+        var nextState = StateAfterFailure(action, onFail, status.State);
+        return WithStateAndBan(status, nextState, ban, action, isFoundPromoted) with
         {
             FailCount = status.FailCount + 1,
             Demands = isMoreSevere ? onFail : status.Demands,
         };
+    }
 
-        // Returns the status in the new state, with the stronger of its earlier ban and the new one.
-        ResourceStatus WithStateAndBan(ResourceState next) => status with
+    /// <summary>Returns the status in the new state, with the stronger of its earlier ban and the new one.</summary>
+    private static ResourceStatus WithStateAndBan(
+        ResourceStatus status, ResourceState next, ResourceBan ban, AgentAction action, bool isFoundPromoted) =>
+        status with
         {
             State = next, Ban = ban > status.Ban ? ban : status.Ban,
             // An instance that may have failed in the promoted role still needs a demotion, unless that is what failed.
             IsFailedPrimary = next == ResourceState.Failed && action != AgentAction.Demote
                 && (isFoundPromoted || action == AgentAction.Promote || status.State.MayBePromoted()),
         };
-    }
 
     private static ResourceState StateAfterFailure(AgentAction action, OnFail onFail, ResourceState before) =>
         (action, onFail, before) switch

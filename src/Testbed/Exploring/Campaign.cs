@@ -40,52 +40,14 @@ internal sealed class Campaign(SearchOptions search, Shard shard, int jobs, bool
         var searchArguments = search.IsRandom ? "" : $"{search}";
         var clock = Stopwatch.StartNew();
         var reportedProgress = 0L;
-        OrderedWork<ulong, Tally>.Run(SelectSeeds(), ExploreSeed, MergeSeedResult, jobs, stop);
+        OrderedWork<ulong, Tally>.Run(
+            SelectSeeds(), seed => ExploreSeed(scenario, seed, strategy, digest, searchArguments, progress),
+            MergeSeedResult, jobs, stop);
         return tally;
 
         IEnumerable<ulong> SelectSeeds() => timeLimit is null
             ? shard.SelectItems(seeds)
             : shard.SelectItems(seeds).TakeWhile(_ => clock.Elapsed < timeLimit);
-
-        // Runs on a worker thread. The strategy may make many runs with one seed, and calls back for each.
-        Tally ExploreSeed(ulong seed)
-        {
-            var seedTally = new Tally(scenario.FileName, scenario.Name, digest, scenario.Outcome);
-            var reproduceCommand = search.GetReproduceCommand(scenario.FileName, seed);
-            var hasTriedEveryOrder = strategy.Explore(seed, (choices, reordering) =>
-            {
-                var options = RunOptions.Default with { Choices = _ => choices, Reordering = reordering };
-                RunResult run;
-                RunTrace? trace = null;
-                if (shouldKeepTraces)
-                    (run, trace) = RunTrace.Record(scenario, seed, options, BuildIdentity.Identity, searchArguments);
-                else run = ScenarioRunner.Run(scenario, seed, options);
-
-                // Report the seed's first failure at once, unless the scenario is expected to fail.
-                var hasHeldSoFar = seedTally.Runs == seedTally.Passed;
-                if (scenario.Outcome == Outcome.Pass && hasHeldSoFar
-                    && FailureGroups.FormatProgressLine(run) is { } line)
-                    progress.NoteFailure($"{scenario.Name}, {line}");
-
-                seedTally.Add(seed, seedTally.Runs, run, reproduceCommand, trace);
-                // A choice point is a moment at which the strategy could have picked another order of events.
-                seedTally.MaxChoicePoints = Math.Max(seedTally.MaxChoicePoints, reordering?.Window?.ChoicePoints ?? 0);
-                // Further runs of one seed update the text of the progress line, but not its count.
-                if (seedTally.Runs > 1)
-                    progress.Advance($"{scenario.Name}, run {seedTally.Runs} of seed {seed}", count: 0);
-
-                // For each bound on a metric, add this run's values, and the command that reproduces them, if any.
-                seedTally.AddLimits(
-                    from limit in scenario.Expect.Limits
-                    let values = run.ValuesForLimits.GetValueOrDefault(limit.Metric, [])
-                    from bound in limit.Bounds
-                    select (LimitTally.Of(limit.Metric, bound, seed, values),
-                        values.Count > 0 ? reproduceCommand : ""));
-                return run;
-            });
-            seedTally.EndSeed(hasTriedEveryOrder);
-            return seedTally;
-        }
 
         void MergeSeedResult(Tally seedTally)
         {
@@ -98,6 +60,51 @@ internal sealed class Campaign(SearchOptions search, Shard shard, int jobs, bool
                 currentProgress - reportedProgress);
             reportedProgress = currentProgress;
         }
+    }
+
+    /// <summary>
+    /// Returns the sum of the results of one seed. Runs on a worker thread. The strategy may make many runs with one
+    /// seed, and calls back for each.
+    /// </summary>
+    private Tally ExploreSeed(
+        Scenario scenario, ulong seed, ISearchStrategy strategy, string digest, string searchArguments,
+        ProgressLine progress)
+    {
+        var seedTally = new Tally(scenario.FileName, scenario.Name, digest, scenario.Outcome);
+        var reproduceCommand = search.GetReproduceCommand(scenario.FileName, seed);
+        var hasTriedEveryOrder = strategy.Explore(seed, (choices, reordering) =>
+        {
+            var options = RunOptions.Default with { Choices = _ => choices, Reordering = reordering };
+            RunResult run;
+            RunTrace? trace = null;
+            if (shouldKeepTraces)
+                (run, trace) = RunTrace.Record(scenario, seed, options, BuildIdentity.Identity, searchArguments);
+            else run = ScenarioRunner.Run(scenario, seed, options);
+
+            // Report the seed's first failure at once, unless the scenario is expected to fail.
+            var hasHeldSoFar = seedTally.Runs == seedTally.Passed;
+            if (scenario.Outcome == Outcome.Pass && hasHeldSoFar
+                && FailureGroups.FormatProgressLine(run) is { } line)
+                progress.NoteFailure($"{scenario.Name}, {line}");
+
+            seedTally.Add(seed, seedTally.Runs, run, reproduceCommand, trace);
+            // A choice point is a moment at which the strategy could have picked another order of events.
+            seedTally.MaxChoicePoints = Math.Max(seedTally.MaxChoicePoints, reordering?.Window?.ChoicePoints ?? 0);
+            // Further runs of one seed update the text of the progress line, but not its count.
+            if (seedTally.Runs > 1)
+                progress.Advance($"{scenario.Name}, run {seedTally.Runs} of seed {seed}", count: 0);
+
+            // For each bound on a metric, add this run's values, and the command that reproduces them, if any.
+            seedTally.AddLimits(
+                from limit in scenario.Expect.Limits
+                let values = run.ValuesForLimits.GetValueOrDefault(limit.Metric, [])
+                from bound in limit.Bounds
+                select (LimitTally.Of(limit.Metric, bound, seed, values),
+                    values.Count > 0 ? reproduceCommand : ""));
+            return run;
+        });
+        seedTally.EndSeed(hasTriedEveryOrder);
+        return seedTally;
     }
 
     private static long ToProgressUnits(TimeSpan span) => (long)(span.TotalMinutes * ProgressUnitsPerMinute);

@@ -158,7 +158,9 @@ internal sealed class RehearsalCell(
             return new Outage(
                 this, service, seed, observer.GetServingNodesBefore(service, faultTime), faultTime, outageSpans)
             {
-                Cause = keepsFailing ? OutageCause.Recurs : FindOutageCause(service, isStillDown),
+                Cause = keepsFailing
+                    ? OutageCause.Recurs
+                    : FindOutageCause(service, isStillDown, remainingNodes, clusterWideCause),
                 RemainingNodes = remainingNodes,
                 // The last standstill is the last record of what the nodes were waiting for.
                 Obstacle = isStillDown ? FindObstacle(service, run.Standstills[^1]) : null,
@@ -170,15 +172,17 @@ internal sealed class RehearsalCell(
                     earliestBootEnds.Exists(boot => outageSpans.Any(span => span.From < boot && boot < span.Until)),
             };
         }
+    }
 
-        OutageCause FindOutageCause(RehearsedService service, bool isStillDown)
-        {
-            if (!isStillDown) return OutageCause.None;
-            // The service is confined if nodes remain, but its constraints allow none of them.
-            var isConfined =
-                !remainingNodes.IsEmpty && !new Bans(cluster.Cluster).AllowedNodes(service).Overlaps(remainingNodes);
-            return isConfined ? OutageCause.Confined : clusterWideCause;
-        }
+    /// <summary>Returns why the service is still down at the end of the run, or <c>None</c> if it is up.</summary>
+    private OutageCause FindOutageCause(
+        RehearsedService service, bool isStillDown, NodeSet remainingNodes, OutageCause clusterWideCause)
+    {
+        if (!isStillDown) return OutageCause.None;
+        // The service is confined if nodes remain, but its constraints allow none of them.
+        var isConfined =
+            !remainingNodes.IsEmpty && !new Bans(cluster.Cluster).AllowedNodes(service).Overlaps(remainingNodes);
+        return isConfined ? OutageCause.Confined : clusterWideCause;
     }
 
     /// <summary>Returns the cause that the cluster's final state gives for any service that is still down.</summary>

@@ -32,19 +32,7 @@ internal static class RehearsalJson
             json.WriteBoolean("assumed", remark.IsAssumption);
         });
 
-        // A row is the result of one service under one fault. Each advice names the row that it improves (Before).
-        var advice = rehearsal.Advice.ToDictionary(each => each.Before);
-        WriteObjects(json, "faults", rehearsal.Rows, row =>
-        {
-            json.WriteString("service", row.Service.Id);
-            json.WriteString("fault", row.Fault.Name);
-            WriteFigures(json, row);
-            if (row.HasFailed) json.WriteBoolean("accepted", report.IsAccepted(row));
-            if (row.WorstOutage?.BlamedViolation is { } broken) json.WriteString("broken", broken.Promise.Id);
-            if (row.NeverRanSeeds is not []) json.WriteString("neverRanSeeds", string.Join(',', row.NeverRanSeeds));
-            json.WriteNumber("worstSeed", row.WorstOutage?.Seed ?? rehearsal.Seeds.All().First());
-            if (advice.TryGetValue(row, out var rowAdvice)) Write(json, rowAdvice);
-        });
+        WriteFaults(json, report);
 
         // The swarm is the part of the rehearsal that injects random faults.
         json.WriteNumber("randomRuns", rehearsal.Swarm.Runs);
@@ -68,6 +56,26 @@ internal static class RehearsalJson
         });
         WriteStrings(json, "assumptions", rehearsal.AssumptionTexts);
         json.WriteEndObject();
+    }
+
+    /// <summary>Writes the result of each service under each single fault, with any advice on it.</summary>
+    private static void WriteFaults(Utf8JsonWriter json, RehearsalReport report)
+    {
+        var rehearsal = report.Rehearsal;
+
+        // A row is the result of one service under one fault. Each advice names the row that it improves (Before).
+        var advice = rehearsal.Advice.ToDictionary(each => each.Before);
+        WriteObjects(json, "faults", rehearsal.Rows, row =>
+        {
+            json.WriteString("service", row.Service.Id);
+            json.WriteString("fault", row.Fault.Name);
+            WriteFigures(json, row);
+            if (row.HasFailed) json.WriteBoolean("accepted", report.IsAccepted(row));
+            if (row.WorstOutage?.BlamedViolation is { } broken) json.WriteString("broken", broken.Promise.Id);
+            if (row.NeverRanSeeds is not []) json.WriteString("neverRanSeeds", string.Join(',', row.NeverRanSeeds));
+            json.WriteNumber("worstSeed", row.WorstOutage?.Seed ?? rehearsal.Seeds.All().First());
+            if (advice.TryGetValue(row, out var rowAdvice)) Write(json, rowAdvice);
+        });
     }
 
     /// <summary>
