@@ -13,14 +13,20 @@ namespace Ocf.StandIns;
 /// An <see cref="AttributeName"/> has a scope, an owner (a node, or a set of cluster options) and a name. A transient
 /// attribute has Pacemaker's lifetime "reboot", and a permanent one "forever". A call first reads a listing from the
 /// node, which has the cluster's nodes and the attributes with the requested name. It then prints or writes a value.
+/// <para>
+/// The store is either a <see cref="LiveCib"/>, which is the running cluster, or a <see cref="FileCib"/>, which is the
+/// XML file that <c>CIB_file</c> names. In a file, every value is simply read and written. In the running cluster, the
+/// cluster properties are read-only, and a write of standby, maintenance or terminate is an operator's command.
+/// </para>
 /// </remarks>
 internal sealed class AttributeTools(
     ToolCall call, ICibStore store, AgentCaller caller, TextWriter output, CancellationToken cancellation)
 {
     /// <summary>
-    /// The name prefixes of Pacemaker's cluster properties that may be missing from the CIB that Ocf generates. They
-    /// serve to reject an agent's write of such a property. Ocf would only store the value, like an option of the
-    /// agent's own, and the cluster would not behave differently.
+    /// An agent may write cluster options of its own, but not Pacemaker's cluster properties: Ocf would only store the
+    /// value, and the cluster would not behave differently. <see cref="WriteAsync"/> therefore rejects the properties.
+    /// It recognizes a property by finding it in the CIB that Ocf generates or, because that CIB does not list them
+    /// all, by one of these name prefixes.
     /// </summary>
     private static readonly string[] UnlistedPropertyPrefixes =
     [
@@ -29,7 +35,9 @@ internal sealed class AttributeTools(
         "cluster-recheck-", "cluster-delay", "enable-acl", "enable-startup-probes", "load-threshold",
     ];
 
-    /// <summary>Whether the call reads or writes a promotion score.</summary>
+    /// <summary>
+    /// Whether the call reads or writes a promotion score, by <c>crm_master</c> or <c>crm_attribute --promotion</c>.
+    /// </summary>
     private bool IsPromotion => call.Tool == "crm_master" || call.Has("promotion");
 
     private bool IsWrite => call.Has("update") || call.Has("delete");
@@ -146,6 +154,8 @@ internal sealed class AttributeTools(
         _ when call.Has("utilization") => CibAttributes.NodeUtilization,
         "reboot" or "status" => AttributeName.Transient,
         "forever" or "nodes" => AttributeName.Permanent,
+        // By default a score is transient with crm_attribute --promotion, but permanent with crm_master. This arm takes
+        // the former, so IsPromotion in the next arm is true only for crm_master.
         null when call.Has("promotion") => AttributeName.Transient,
         null when IsPromotion || call.Has("node") => AttributeName.Permanent,
         null or CibAttributes.OptionsScope => CibAttributes.OptionsScope,

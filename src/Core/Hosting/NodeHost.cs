@@ -54,6 +54,9 @@ public sealed class NodeHost
     private readonly HeldEffectQueue _heldEffects = new(MaxHeld);
     private readonly CommandAuditor _auditor;
 
+    // The next four arrays hold write numbers. The two "required" arrays decide how long a new effect must wait. The
+    // two "awaited" arrays record what earlier events and answers have waited for, so that later ones keep the order.
+
     // By component: the last write that it depends on. What it sends waits for that write.
     private readonly long[] _requiredWrite;
 
@@ -127,7 +130,10 @@ public sealed class NodeHost
     /// <summary>The components of this node and their kinds, for pages that show their state.</summary>
     public Stack Stack => _stack;
 
-    /// <summary>Reads the machine's part of the status. The function must not block.</summary>
+    /// <summary>
+    /// Reads the machine's part of the status, such as the program's version and any missing agents. The function must
+    /// not block.
+    /// </summary>
     public Func<MachineFacts> Machine { get; init; } = () => MachineFacts.Simulated;
 
     public HostFacts Facts => new(_stack, _ports.Clock.Date, Machine());
@@ -143,10 +149,13 @@ public sealed class NodeHost
 
     /// <summary>Starts every component, lowest layer first, with what the last incarnation left on disk.</summary>
     /// <param name="leastIncarnation">
-    /// A guess at a number above those on the node's earlier disks, such as the wall clock. If it is too low, the peers
-    /// refuse the incarnation, and the node must start again.
+    /// A proposal for this incarnation's number, normally derived from the wall clock. Each start needs a higher number
+    /// than all earlier ones, but a node whose disk was replaced or rolled back no longer knows them. If the chosen
+    /// number is too low, the peers refuse the incarnation, and the node must start again.
     /// </param>
-    /// <param name="machine">Identifies the machine's current boot (<see cref="Started.Boot"/>).</param>
+    /// <param name="machine">
+    /// The id of the machine's current boot (<see cref="Started.Boot"/>). It is unrelated to <see cref="Machine"/>.
+    /// </param>
     /// <param name="date">The wall clock in seconds since 1970.</param>
     public void Start(IReadOnlyList<Record> records, ulong leastIncarnation = 1, string machine = "", long date = 0)
     {
@@ -168,8 +177,9 @@ public sealed class NodeHost
             lastIncarnation, leastIncarnation, Speaks.Contains(FeatureLevel.Identity) ? Entropy : 0);
         _bootRecord = StoreOwnership.CreateBootRecord(lastBoot, incarnation, level, Self, configuration);
 
-        // If the peers have refused the last incarnation, the node has run on another store since this store was
-        // created. So this incarnation counts as the first one on this store (FirstLife).
+        // FirstLife is the first incarnation on this store (the node's records on disk). It identifies the store, and
+        // must be higher than that of any store that the node used before. If the peers have refused the last
+        // incarnation, they remember a later one, which ran on another store. So FirstLife begins anew here.
         if (IncarnationKnownToPeers > 0) _bootRecord = _bootRecord with { FirstLife = incarnation };
         Write(_bootRecord);
         var generation = records.OfType<GenerationRecord>().SingleOrDefault()?.Generation;
@@ -378,6 +388,23 @@ public sealed class NodeHost
     }
 
     /// <summary>Carries out one effect, or holds it until the writes that it depends on are durable.</summary>
+    /// <remarks>
+    /// For a message (<c>Send</c>), a request to the environment (<c>Ask</c>) or an answer to a client, the first
+    /// matching case applies, so the exceptions come before the general rule:
+    /// <list type="number">
+    /// <item>A revocation or an observation never waits.</item>
+    /// <item>
+    /// A <see cref="BootNote"/> and an <see cref="ExpediteCall"/> never wait either. A boot note saves records outside
+    /// the store, for later incarnations to read until the machine reboots.
+    /// </item>
+    /// <item>
+    /// An answer marked <c>MayOvertake</c> stays behind an earlier held answer to the same client. Otherwise the client
+    /// could get a stale read after the answer to its own change, and would assume that the read is newer.
+    /// </item>
+    /// <item>Any other effect marked <c>MayOvertake</c> waits only for <c>_requiredWriteIfOvertaking</c>.</item>
+    /// <item>Everything else waits for <c>_requiredWrite</c>, and leaves at once if that write is durable.</item>
+    /// </list>
+    /// </remarks>
     private void ExecuteEffect(int component, in Effect effect)
     {
         switch (effect.Kind)
@@ -419,8 +446,7 @@ public sealed class NodeHost
                 break;
             case EffectKind.Answer when effect.Event is Answered { Answer.MayOvertake: true, Call.Session: var session }
                 && _heldEffects.FindLastAnswerWrite(session, component) is { } earlierAnswerWrite:
-                // Stay behind the earlier held answer to this client. Otherwise the client could get a stale read after
-                // the answer to its own change, and would assume that the read is newer.
+                // Stay behind the earlier held answer to this client.
                 HoldEffect(component, Math.Max(earlierAnswerWrite, _requiredWriteIfOvertaking[component]), effect);
                 break;
             case EffectKind.Send when effect.Event is Message { MayOvertake: true }:

@@ -14,6 +14,11 @@ namespace Ocf.Native;
 /// only asks the node to give up, so the operation may still be granted.
 /// </para>
 /// <para>
+/// An operation's <c>MaxWait</c> is zero if the request must not be queued, positive for a time limit, or infinite,
+/// which is a negative value. This class enforces a limit with its own timer. The node gets only <c>NodeTimeout</c>,
+/// which is zero or infinite, and so tells it only whether to queue the request.
+/// </para>
+/// <para>
 /// The modes, from the weakest to the strongest, are NL (null), CR and CW (concurrent read and write), PR and PW
 /// (protected read and write), and EX (exclusive). A persistent lock outlives its client.
 /// </para>
@@ -96,7 +101,8 @@ internal sealed class AsyncLock(LockspaceClient lockspace, string name, string t
         if (becomesPersistent)
         {
             // Persistence is fixed at acquisition, so acquire a second, persistent NL lock to replace the current one.
-            // OnReplacementResponse then continues the conversion.
+            // OnReplacementResponse then continues the conversion. NoOrder lets the new lock be granted without waiting
+            // behind queued requests.
             SendAcquire(
                 LockMode.Null, operation.NodeTimeout, LockFlags.Persistent | LockFlags.NoOrder,
                 response => OnReplacementResponse(operation, response));
@@ -166,6 +172,7 @@ internal sealed class AsyncLock(LockspaceClient lockspace, string name, string t
     {
         _pending = operation;
         _cancellationError = null;
+        // Only a time limit needs a timer. An infinite MaxWait is negative.
         if (operation.MaxWait > TimeSpan.Zero) _timer = new(OnTimeout, operation, operation.MaxWait, TimeSpan.Zero);
     }
 
@@ -246,12 +253,14 @@ internal sealed class AsyncLock(LockspaceClient lockspace, string name, string t
         {
             // Report why this class asked for the cancellation, such as a timeout.
             Errno.ECANCELED => _cancellationError ?? fault,
-            // EAGAIN means that the node refused to queue the request. The node refuses a request that may wait only
-            // while the node is revoking its locks, so report the lock as lost.
+            // EAGAIN means that the node refused to queue the request. That is normal if MaxWait is zero. Any other
+            // request is willing to wait, and is refused only when the node is revoking its locks. So report the lock
+            // as lost.
             Errno.EAGAIN when operation.MaxWait != TimeSpan.Zero => new(Errno.ENOLCK, fault.Message),
             _ => fault,
         };
-        // Without a grant, the first request has failed and the lock ends. A failed conversion leaves the lock held.
+        // Test for ENOLCK again, because the switch may have just turned EAGAIN into it. After any other error, a lock
+        // without a grant ends, because its first request has failed. A failed conversion leaves the lock held.
         if (fault?.Errno == Errno.ENOLCK) lockspace.Fail(fault);
         else if (Grant is null) EndLock(fault);
         else CompleteOperation(fault);

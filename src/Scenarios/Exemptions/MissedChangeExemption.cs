@@ -17,6 +17,10 @@ internal static class MissedChangeExemption
     { AwaitsOperator = true };
 
     /// <summary>For invariant L1 (converges): whether a missed change excuses the core's lack of quorum.</summary>
+    /// <remarks>
+    /// <c>Exempts</c> grants the exemption, or returns false if it is not allowed. It comes last because each grant is
+    /// counted.
+    /// </remarks>
     public static bool Excuses(ITruth truth, NodeSet core) =>
         (MayHaveMissedNodeChange(truth, core) || HasMissedVoteChange(truth, core)) && truth.Exempts(Definition);
 
@@ -28,7 +32,8 @@ internal static class MissedChangeExemption
     {
         if (truth.ViewOf(node) is not { Level: >= FeatureLevel.VoteChanges } view) return false;
 
-        // While the option two-node is being changed, a view has quorum only with certain required nodes.
+        // Required lists the nodes without which the view has no quorum. It is empty except while the option two-node
+        // is being changed.
         if (!view.Nodes.Contains(view.Required)) return true;
 
         // A view carries a hash of the nodes and votes by which it counts. Compare it with that of the newest file.
@@ -38,7 +43,8 @@ internal static class MissedChangeExemption
 
     /// <summary>
     /// Returns whether nodes were added or removed, and no node of the core has quorum or has applied the newest
-    /// revision. The core may then be a majority only by a list of nodes that none of its members has stored.
+    /// revision. The checker counts the core's majority by the newest list of nodes. The core's nodes still count by an
+    /// older list, by which they may be a minority.
     /// </summary>
     private static bool MayHaveMissedNodeChange(ITruth truth, NodeSet core)
     {
@@ -53,11 +59,17 @@ internal static class MissedChangeExemption
     }
 
     /// <summary>
-    /// Returns whether only votes have changed, and no node of the core has a majority by its own cluster file.
+    /// Returns whether no node was added or removed, and no node of the core has a majority by its own cluster file.
     /// </summary>
+    /// <remarks>
+    /// The change of votes is inferred, not tested. The checker expects the core to have quorum by the newest file. If
+    /// the same nodes are no majority by their own files, those files must assign other votes.
+    /// </remarks>
     private static bool HasMissedVoteChange(ITruth truth, NodeSet core)
     {
         if (truth is not IExactTruth exact) return false;
+        // The inference holds only if votes alone decide quorum. HasQuorumRules means that the cluster has, or has had,
+        // zones or a rule besides the majority and two-node, such as a witness.
         var usesPlainMajority = !truth.Cluster.Quorum.TwoNode && !truth.Exemptions.Quorums.HasQuorumRules;
         if (!usesPlainMajority) return false;
         var nodesSeeingMajority =
