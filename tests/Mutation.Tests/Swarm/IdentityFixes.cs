@@ -162,7 +162,7 @@ internal static class IdentityFixes
     [
         new("a-restored-copy-takes-the-arbiter", "arbiter", Served,
             "if (!isRecovery || IsSuperseded) return;",
-            "if (!(isRecovery || (generation < otherReport.Generation && ON)) || IsSuperseded) return;",
+            "if (!(isRecovery || (Record.Ledger.Generation < otherReport.Generation && ON)) || IsSuperseded) return;",
             "The higher generation of a restore drill ends the votes for production.")
         {
             Also = [new(Served, "|| IsRevivedBy(poll))", "|| (IsRevivedBy(poll) && !ON))")],
