@@ -15,6 +15,7 @@ internal sealed class ReleasedTree
         Directory.CreateDirectory(Folder);
         Run($"git -C \"$TODAY\" archive {release} | tar -x");
         Corrections.Apply(release, Folder);
+        Run("retarget");
     }
 
     public string Folder { get; }
