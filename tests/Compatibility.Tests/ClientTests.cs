@@ -15,6 +15,7 @@ public sealed class ClientTests(ITestOutputHelper output)
     [Needs(Need.Databases, Need.Fuse, Need.Compiler, Need.ResourceAgents)]
     public void Those_of_library_and_commands_pass(string release) => AssertPassed(ReleasedTree.Of(release).Run($"""
         cp -R "$HERE/Clients" tests/Clients
+        sed -i -f tests/Clients/renamed.sed tests/Real.Tests/Clients/*.cs
         build tests/Clients -o tests/Clients/out
         mkdir -p artifacts tests/Real.Tests/$BUILT
         ln -s "$TODAY/artifacts/native" artifacts/

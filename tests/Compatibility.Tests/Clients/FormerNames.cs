@@ -9,8 +9,12 @@ internal static class FormerNames
 
     public static Task<ClientTold?> HearAsync(this RawClient client) => client.ReceiveAsync();
 
-    extension(Cli.ClusterNames)
+    extension(DatabaseServer)
     {
-        public static TimeSpan Patience { set => Cli.ClusterNames.Timeout = value; }
+        public static DatabaseServer PostgreSql(string folder, params string[] launcher) =>
+            DatabaseServer.DefinePostgreSql(folder, launcher);
+
+        public static DatabaseServer MariaDb(string folder, params string[] launcher) =>
+            DatabaseServer.DefineMariaDb(folder, launcher);
     }
 }
