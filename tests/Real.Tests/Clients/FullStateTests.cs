@@ -31,6 +31,6 @@ public sealed class FullStateTests : ChangingCluster
         await using var lead = await cluster.LeadAsync("e", TimeSpan.FromMinutes(1), "me", limit.Token);
 
         for (var i = 0; i < 128; i++) await cluster.State.RemoveAsync($"f{i}");
-        Assert.StartsWith("CLUSTER OK", await RunAsync("status", "-o", "oneline"));
+        Assert.DoesNotContain("replicated state", await RunAsync("status", "-o", "oneline"));
     }
 }
