@@ -20,7 +20,7 @@ internal sealed class Substitution : CSharpSyntaxRewriter
         ["SemaphoreSlim"] = nameof(ControlledSemaphore),
     };
 
-    private static readonly string[] Clocks = ["TimeProvider.System", "LeaseClock.OfMachine"];
+    private static readonly string[] Clocks = ["TimeProvider.System", "LeaseClock.ForThisMachine"];
 
     private static readonly string[] Statics =
     [
