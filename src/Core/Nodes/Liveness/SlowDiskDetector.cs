@@ -61,11 +61,14 @@ internal sealed class SlowDiskDetector(TimingOptions timing)
         if (_consecutiveSlowWrites >= SlowWritesToBecomeSlow) IsSlow = true;
         if (_consecutiveFastWrites >= FastWritesToRecover) IsSlow = false;
 
-        // A test write delays the writes that a view change needs, so a disk that is known to be slow is tested half as
-        // often. After a first slow write, the next test follows at once.
+        // One write proves nothing, so the next test follows at once after a first slow write, and after a fast write
+        // of a slow disk. Otherwise a node would be left out of views long after a short stall of its disk
+        // (scenario `a-disk-that-has-recovered-costs-its-node-no-view`). A test write delays the writes that a view
+        // change needs, so a disk that stays slow is tested half as often as a healthy one.
+        var isVerdictInDoubt = _consecutiveSlowWrites == 1 || (IsSlow && _consecutiveFastWrites > 0);
         var intervalsToWait = 1;
-        if (IsSlow) intervalsToWait = 2;
-        else if (_consecutiveSlowWrites > 0) intervalsToWait = 0;
+        if (isVerdictInDoubt) intervalsToWait = 0;
+        else if (IsSlow) intervalsToWait = 2;
         _nextWriteAt = now + intervalsToWait * TokensBetweenWrites * timing.Token;
     }
 
