@@ -31,6 +31,9 @@ internal sealed class FencingGracePeriod(ManagerView view)
     // The nodes whose heartbeats reach this node or another member.
     private NodeSet _heardNodes;
 
+    // The nodes that have started, and have neither joined this node's view nor used up a grace period since.
+    private NodeSet _justStarted;
+
     // Nodes whose grace period never expires: those whose restart is awaited, and those that are being removed.
     private NodeSet _restarting;
     private NodeSet _dismissed;
@@ -42,7 +45,7 @@ internal sealed class FencingGracePeriod(ManagerView view)
     private bool _isShortGraceOver;
     private bool _isLongGraceOver;
 
-    // Whether the long grace period has been lengthened because a member has bad links.
+    // Whether the long grace period has been lengthened because a member has bad links, or may have them.
     private bool _isExtendedForBadLinks;
 
     // The end of the latest extension of the long grace period.
@@ -109,7 +112,11 @@ internal sealed class FencingGracePeriod(ManagerView view)
         // A node with a slow disk is left out of the view at first. To rejoin, it must write its agreement to the next
         // view to that disk, so it gets more time.
         var hasAbsentSlowDisk = _connectivity?.SlowDisks.Overlaps(_heardNodes - newView.Nodes) == true;
-        _isExtendedForBadLinks = HasMemberWithBadLinks();
+
+        // Losses are measured anew for each incarnation. So a member with bad links may keep a node out that has just
+        // started, before any node has noticed them (scenario a-booted-node-is-not-fenced-before-losses-are-measured).
+        _justStarted -= newView.Nodes;
+        _isExtendedForBadLinks = HasMemberWithBadLinks() || _justStarted.Overlaps(_heardNodes);
         var factorWithGoodLinks = hasAbsentSlowDisk ? SlowDiskGraceFactor : 1;
         var factor = _isExtendedForBadLinks ? BadLinksGraceFactor : factorWithGoodLinks;
         var timeout = factor * timing.Patience;
@@ -275,6 +282,9 @@ internal sealed class FencingGracePeriod(ManagerView view)
         var heard = connectivity.HeardBy(view.Members);
         var heardAgain = heard - _heardNodes;
         _heardNodes = heard;
+        foreach (var node in connectivity.Hears)
+            if (connectivity.LifeOf(node) > (_connectivity?.LifeOf(node) ?? 0))
+                _justStarted += node;
         _connectivity = connectivity;
         return ExtendGrace(now, GraceExpired & heardAgain, effects);
     }
@@ -305,6 +315,7 @@ internal sealed class FencingGracePeriod(ManagerView view)
         Invariant.That(!expired.Overlaps(view.Members));
         if (expired == GraceExpired) return false;
         GraceExpired = expired;
+        _justStarted -= expired;
         return true;
     }
 

@@ -1,13 +1,12 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: loss is measured by a sample, which begins anew with each incarnation. Three seconds after the boot of its peers,
-# no node knows yet that n1 is at fault, so n3 gets only the ordinary grace period. About one boot in 6,000 ends this way.
+# Loss is measured by a sample, which begins anew with each incarnation. Three seconds after the boot of its peers, no node
+# knows yet that n1 is at fault.
 ocf: 1
-name: a-booted-node-is-fenced-before-losses-are-measured
-summary: The links of one node are slow and lossy, and its two peers boot. One of them is left out of the first view, and is switched off.
-tags: [no-needless-fencing, fencing, gray-failure]
+name: a-booted-node-is-not-fenced-before-losses-are-measured
+summary: The links of one node are slow and lossy, and its two peers boot. One of them is left out of the first view, and gets time to join.
+tags: [fencing, gray-failure]
 seeds: 201..250
 limit: 1m
-outcome: fail
 
 cluster:
   nodes: {n1: {}, n2: {votes: 2}, n3: {}}
