@@ -30,7 +30,10 @@ internal sealed record FenceResult(
 /// </para>
 /// <para>
 /// Some switches leave the power on, and cut a "path": a storage or network connection. If a level has several such
-/// switches, a retry first sends each a status query (the "precheck"), and then cuts only the paths that are open.
+/// switches, a retry first sends each a status query (the "precheck"), and then cuts only the paths that are open. It
+/// does so last, when all other switches are verified. The target reopens its paths by itself, so while one switch
+/// keeps failing, each retry would otherwise cut them again in vain
+/// (scenario <c>a-half-fenced-node-is-not-cut-off-again-and-again</c>).
 /// </para>
 /// </remarks>
 internal sealed class FenceExecution(
@@ -104,10 +107,13 @@ internal sealed class FenceExecution(
             // that, because agents return the same code for bad arguments.
             case PowerOutcome.Off when call.IsPrecheck && !reply.IsBareExitCode:
                 call.ActiveTry.PendingSwitches.Remove(call.Device);
-                return OnDeviceReportedOff(now, call.ActiveTry, state.View, effects);
-            // The precheck was answered, but did not prove that the path is cut.
+                return OnDeviceReportedOff(now, call.ActiveTry, state, effects);
+            case PowerOutcome.On when call.IsPrecheck:
+                call.ActiveTry.OpenPaths.Add(call);
+                return CutOpenPathsIfLast(now, call.ActiveTry, state, effects);
+            // The precheck was answered, but did not show the state of the path.
             case not PowerOutcome.Unknown when call.IsPrecheck:
-                return OnPathStillOpen(now, call, state, effects);
+                return CutPaths(now, [call], state, effects);
             // Verify this device now, without waiting for the others.
             case PowerOutcome.Off
                 when call.ActiveTry.VerifiesDevicesSeparately && call.ActiveTry.PendingSwitches.Contains(call.Device)
@@ -123,7 +129,7 @@ internal sealed class FenceExecution(
                 if (reply.IsStateless) call.ActiveTry.PendingSwitches.Remove(call.Device);
                 if (call.ActiveTry.Phase == PowerAction.Off && call.Device.Reboots && !reply.ForbidsOn)
                     call.ActiveTry.DevicesToSwitchOn.Add(call.Device);
-                return OnDeviceReportedOff(now, call.ActiveTry, state.View, effects);
+                return OnDeviceReportedOff(now, call.ActiveTry, state, effects);
             case PowerOutcome.On:
                 return AbortTry(now, call, FenceOutcome.Failed, "the device says that it is still on");
             case PowerOutcome.Failed:
@@ -197,15 +203,29 @@ internal sealed class FenceExecution(
         return null;
     }
 
-    /// <summary>Sends the off request to a device whose precheck did not show the path as cut.</summary>
-    private FenceResult? OnPathStillOpen(Instant now, Call call, FencingState state, Effects effects)
+    /// <summary>Cuts the paths that their prechecks have found open, once no other device has yet to reply.</summary>
+    private FenceResult? CutOpenPathsIfLast(Instant now, ActiveTry activeTry, FencingState state, Effects effects)
     {
-        if (!call.ActiveTry.IsRequestStillValid(state, now))
-            return AbortTry(now, call, FenceOutcome.Failed, "the members changed while the device was asked");
-        _lastCallId++;
-        _pendingCalls.Add(_lastCallId, call with { IsPrecheck = false });
-        effects.Ask(
-            call.ActiveTry.CreatePowerCall(_lastCallId, call.Device, PowerAction.Off), configuration.Timing.Heartbeat);
+        if (activeTry.OutstandingReplies > activeTry.OpenPaths.Count) return null;
+        Call[] prechecks = [.. activeTry.OpenPaths];
+        activeTry.OpenPaths.Clear();
+        return CutPaths(now, prechecks, state, effects);
+    }
+
+    /// <summary>Sends the off request to the devices whose prechecks did not show their paths as cut.</summary>
+    private FenceResult? CutPaths(Instant now, Call[] prechecks, FencingState state, Effects effects)
+    {
+        var activeTry = prechecks[0].ActiveTry;
+        if (!activeTry.IsRequestStillValid(state, now))
+            return AbortTry(now, prechecks[0], FenceOutcome.Failed, "the members changed while the device was asked");
+        foreach (var precheck in prechecks)
+        {
+            _lastCallId++;
+            _pendingCalls.Add(_lastCallId, precheck with { IsPrecheck = false });
+            var offRequest = activeTry.CreatePowerCall(_lastCallId, precheck.Device, PowerAction.Off);
+            effects.Ask(offRequest, configuration.Timing.Heartbeat);
+        }
+
         return null;
     }
 
@@ -213,11 +233,11 @@ internal sealed class FenceExecution(
     /// Counts a device's "off". After the last one, it starts the status queries, or confirms the fencing if none
     /// remain.
     /// </summary>
-    private FenceResult? OnDeviceReportedOff(Instant now, ActiveTry activeTry, View? view, Effects effects)
+    private FenceResult? OnDeviceReportedOff(Instant now, ActiveTry activeTry, FencingState state, Effects effects)
     {
         Invariant.That(activeTry.OutstandingReplies > 0);
         activeTry.OutstandingReplies--;
-        if (activeTry.OutstandingReplies > 0) return null;
+        if (activeTry.OutstandingReplies > 0) return CutOpenPathsIfLast(now, activeTry, state, effects);
         var isVerified = activeTry.Phase == PowerAction.Status || activeTry.PendingSwitches.Count == 0;
         if (isVerified)
         {
@@ -234,9 +254,9 @@ internal sealed class FenceExecution(
         var request = activeTry.Request;
         var queriesEverySwitch =
             activeTry.PendingSwitches.Count(device => !device.IsWatchdog) == activeTry.Level?.FencingSwitches.Count;
-        if (queriesEverySwitch)
-            // Life is the incarnation that the confirmation will name.
-            activeTry.Request = request with { Life = Math.Max(request.Life, view?.LastLifeOf(request.Target) ?? 0) };
+        var newestIncarnation = Math.Max(request.Life, state.View?.LastLifeOf(request.Target) ?? 0);
+        // Life is the incarnation that the confirmation will name.
+        if (queriesEverySwitch) activeTry.Request = request with { Life = newestIncarnation };
         CallDevices(activeTry, PowerAction.Status, effects);
         return null;
     }
@@ -394,6 +414,9 @@ internal sealed class FenceExecution(
 
         /// <summary>The switches that still need the off request or its verification.</summary>
         public List<FencingDevice> PendingSwitches { get; } = [];
+
+        /// <summary>The prechecks that have found their paths open. Their off requests are sent last.</summary>
+        public List<Call> OpenPaths { get; } = [];
 
         /// <summary>The switches that power the node on again after the confirmation.</summary>
         public List<FencingDevice> DevicesToSwitchOn { get; } = [];

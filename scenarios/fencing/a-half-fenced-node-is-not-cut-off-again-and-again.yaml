@@ -1,14 +1,11 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: one device of the level cuts the node, and the other one is silent, so the fencing is never confirmed and is
-# repeated. The node has stopped its resources, waits 30 s for a quorum, and then gives itself its storage back.
-# Remedy: repair the device or the network. The node runs nothing meanwhile, and keeps its power.
+# The node stops its resources, waits 30 s for a quorum, and then gives itself its storage back.
 ocf: 1
-name: a-half-fenced-node-lets-itself-in-again-and-again
-summary: The switch of a level with reservations does not answer, and a node is split off. It loses and regains its storage in a loop.
-tags: [no-fence-loop, fencing]
+name: a-half-fenced-node-is-not-cut-off-again-and-again
+summary: The switch of a level with reservations does not answer, and a node is split off. It loses its storage once, and not in each retry.
+tags: [fencing]
 seeds: 1..50
 limit: 10m
-outcome: fail
 
 cluster:
   nodes: [n1, n2, n3]
