@@ -235,10 +235,7 @@ public sealed class ExhaustiveTests : IDisposable
         Assert.Empty(
             from each in broken
             let isKnown = known.Any(name => $" {each.cell.First} {each.cell.Second}".Contains($" {name}"))
-            // a-cut-link-beside-a-lossy-node-fences-a-node-three-times
-            let isKnownLoop = file == "trio-storage.yaml" && each.Invariant == "L6"
-                && Regex.IsMatch($"{each.cell.First} {each.cell.Second}", "^(link-.* lossy-|lossy-.* link-)")
-            where !(isKnown || isKnownLoop) || each.Invariant.StartsWith('S')
+            where !isKnown || each.Invariant.StartsWith('S')
             select $"{each.cell.First}, {each.cell.Second}: {each.Invariant}");
     }
 

@@ -67,6 +67,7 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
 
     // The id of the machine's current boot.
     private string _boot = "";
+    private int _protocolLevel;
     private bool _isLeaving;
     private bool _hasTimer;
 
@@ -152,6 +153,7 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     {
         if (!decided.Quorate) RecordLostContact(now, configuration.MemberNodes);
         _quorumDecision = decided;
+        _protocolLevel = decided.View.Level;
     }
 
     private void OnConnectivityChanged(Instant now, Connectivity connectivity)
@@ -168,6 +170,7 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     private void OnStarted(Instant now, Started started, Effects effects)
     {
         _boot = started.Boot;
+        _protocolLevel = started.Level;
         _recordRenewedAt = now;
         _persistedRecord = started.Records.OfType<ProbationRecord>().SingleOrDefault() ?? EmptyRecord;
         _record = _persistedRecord;
@@ -243,7 +246,7 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
             && !GetRecentPeers(_lostContacts, now).IsEmpty
             && HasWatchdogWithoutPill;
         var mayBeFenced = mayBeFencedForBadLinks || mayBeReset;
-        var isRecordSupported = _quorumDecision is { View.Level: >= FeatureLevel.Admission };
+        var isRecordSupported = _protocolLevel >= FeatureLevel.Admission;
         if (mayBeFenced && isRecordSupported && IsProbationPossible)
         {
             var peers = mayBeFencedForBadLinks ? _record.Peers | _badLinks.Peers : _record.Peers;
@@ -277,9 +280,12 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
         storage == StorageAccess.Cut && _record is { Relapses: 0, Peers.IsEmpty: true }
         && IsKeptOutByBadLinks(GetRecentPeers(_badLinks, now));
 
-    /// <summary>Whether this node lacks quorum and has bad links to all serving peers.</summary>
+    /// <summary>
+    /// Whether this node lacks quorum and has bad links to all serving peers. Those links may keep it from forming any
+    /// view (scenario <c>a-cut-link-beside-a-lossy-node-causes-no-loop-of-unfencing</c>).
+    /// </summary>
     private bool IsKeptOutByBadLinks(NodeSet badLinks) =>
-        _quorumDecision is { Quorate: false } && !ServingPeers.IsEmpty && badLinks.Contains(ServingPeers);
+        _quorumDecision is not { Quorate: true } && !ServingPeers.IsEmpty && badLinks.Contains(ServingPeers);
 
     private void StartProbation(Instant now, Effects effects)
     {

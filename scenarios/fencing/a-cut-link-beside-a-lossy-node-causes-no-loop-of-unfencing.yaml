@@ -1,14 +1,11 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: a fenced node joins through the lossy one, gets its quorum, and gives itself its storage back. The cut link then
-# keeps it out of the next view. Its short incarnations have not measured the losses, so no probation holds it back.
-# Remedy: repair either fault of the network.
+# The fenced node can join only through the lossy one, and each such view is soon replaced by one with its rival.
 ocf: 1
-name: a-cut-link-beside-a-lossy-node-fences-a-node-three-times
-summary: The link between two nodes is cut, and the links of the third one lose packets. One node loses and regains its storage three times.
-tags: [no-fence-loop, fencing, gray-failure]
+name: a-cut-link-beside-a-lossy-node-causes-no-loop-of-unfencing
+summary: The link between two nodes is cut, and the links of the third one lose packets. The fenced node does not keep regaining and losing its storage.
+tags: [fencing, gray-failure]
 seeds: 1..50
 limit: 12m
-outcome: fail
 
 cluster:
   nodes: [n1, n2, n3]
