@@ -3,7 +3,7 @@ ocf: 1
 name: a-node-without-a-view-does-not-know-what-a-detached-node-runs
 summary: The others take over from a detached node. A remote node without contact does not repeat what that node left running.
 tags: [true-conditions]
-seeds: [1..8, 10..51] # Seed 9 is in scenarios/open/a-fenced-node-still-counts-as-detached.yaml.
+seeds: 1..50 # In seed 9 the coordinator restarts before it learns that it has fenced the detached node.
 limit: 40s
 
 cluster:

@@ -35,6 +35,7 @@ public sealed class StatusBuilder
 
     // The nodes of the view that have reported the state of their resources.
     private readonly NodeSet _reportedNodes;
+    private NodeSet? _sparedNodes;
 
     /// <param name="cluster">The configuration that the manager has applied.</param>
     /// <param name="reported">The nodes for which the manager has a current report.</param>
@@ -55,6 +56,15 @@ public sealed class StatusBuilder
     private NodeId Self => Stack.Context.Self;
 
     private DetachedNodes Detached => (Stack.Of<IFencing>() as Fencer)?.Detached ?? DetachedNodes.None;
+
+    /// <summary>
+    /// The detached nodes that the cluster leaves alone. Any other detached node is to be fenced, and so is unclean.
+    /// Without the reports of all members, this node cannot tell them apart.
+    /// </summary>
+    private NodeSet SparedNodes => _sparedNodes ??=
+        !Detached.Nodes.IsEmpty && _manager is IPlanningManager { Overview.CurrentSituation: { } situation }
+            ? FencingNeed.FindLosses(situation).Spared
+            : Detached.Nodes;
 
     /// <summary>
     /// Reads the status for an observer, such as the simulator, that looks at the node between two of its steps. No
@@ -171,7 +181,7 @@ public sealed class StatusBuilder
     private NodeSummary Summarize(NodeId node) => new(
         _cluster.NameOf(node), _members.Contains(node), _reportedNodes.Contains(node), _manager.Standby.Contains(node),
         _manager.Maintenance.Contains(node), node.Index, _cluster.RemoteNodes.Contains(node),
-        IsUnclean: _view is not null && !(_members | Stack.Of<IFencing>().KnownOff | Detached.Nodes).Contains(node),
+        IsUnclean: _view is not null && !(_members | Stack.Of<IFencing>().KnownOff | SparedNodes).Contains(node),
         IsPending: _view is null && node == Self, IsDetached: (Detached.Nodes - _members).Contains(node));
 
     private IEnumerable<ResourceSummary> Summarize(ResourceGroup group, bool includesObstacle)

@@ -103,7 +103,8 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
         if (NodesThatMayLackStorage.Contains(node.Name)) return true;
 
         // Without quorum, the answering node cannot know whether others have taken over a detached node's resources.
-        if (node.IsDetached) return !snapshot.Details.IsQuorate;
+        // An unclean one is being fenced, which may have happened already without a confirmation.
+        if (node.IsDetached) return !snapshot.Details.IsQuorate || node.IsUnclean;
 
         // If the lost nodes may form the real cluster, they may have fenced this node from the storage or the network.
         var hasFabricFencing = snapshot.Facts.StorageDevices.Count > 0;
