@@ -347,11 +347,10 @@ internal sealed class AgentCalls(LocalResources resources)
         }
 
         resource.RecordFailure(reply, AgentVerdict.BanFor(reply), effects);
-        // A failed stop can get the node reset by its watchdog. If the node has just been reset and the resource is
-        // still broken, another reset would not help. So block the resource instead, where that is allowed.
-        if (resources.WasJustReset) resource.BlockIfBrokenSinceBoot();
-        resources.EnterState(resource, ResourceState.StopFailed, effects);
-        effects.After(Executor.TryAgainPause, new StopAgainDue(resource.Number, resource.StateGeneration));
+        var state = resources.WasJustReset ? resource.OnStopFailedAfterReset() : ResourceState.StopFailed;
+        resources.EnterState(resource, state, effects);
+        if (state == ResourceState.StopFailed)
+            effects.After(Executor.TryAgainPause, new StopAgainDue(resource.Number, resource.StateGeneration));
     }
 
     private void OnProbeEnded(LocalResource resource, AgentReply reply, Effects effects)

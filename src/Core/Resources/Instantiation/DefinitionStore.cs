@@ -41,6 +41,9 @@ internal sealed class DefinitionStore
     /// </summary>
     public bool IsOpen { get; private set; }
 
+    /// <summary>Whether the last incarnation that could start resources is known to predate this boot.</summary>
+    public bool HasMachineRebooted { get; private set; }
+
     /// <summary>
     /// Loads the definitions with which an instance may still be active. Definitions from an earlier boot are ignored.
     /// So if a deleted resource cannot be stopped, its node is fenced only once, and not again after the reboot.
@@ -56,6 +59,7 @@ internal sealed class DefinitionStore
         _boot = started.Boot;
         _storedBoot = started.Records.OfType<DefinitionBootRecord>().SingleOrDefault()?.Boot;
         var areRecordsFromThisBoot = _boot == _storedBoot;
+        HasMachineRebooted = _storedBoot is not null && !areRecordsFromThisBoot && started.BootNotes.Count == 0;
         if (started.BootNotes.Count == 0) return areRecordsFromThisBoot ? _stored.Values : [];
         var fromBootNotes = new SortedDictionary<string, DefinitionRecord>(StringComparer.Ordinal);
         foreach (var record in started.BootNotes.OfType<DefinitionRecord>()) fromBootNotes[record.Resource] = record;

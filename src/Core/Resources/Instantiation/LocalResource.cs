@@ -37,6 +37,10 @@ internal sealed class LocalResource(
     // The resource has been healthy at some time in this incarnation.
     private bool _hasBeenHealthy;
 
+    // This is the first incarnation since the machine booted, and the agent has only failed to probe or stop the
+    // resource. So nothing has started it, and no agent has reported it running.
+    private bool _isUnstartedSinceBoot;
+
     // The last monitor or probe has found it in the promoted role, healthy or not.
     private bool _wasFoundPromoted;
 
@@ -283,6 +287,9 @@ internal sealed class LocalResource(
         if (State == ResourceState.Unknown) State = ResourceState.Expected;
     }
 
+    /// <summary>Notes at startup that a reboot has ended whatever earlier incarnations had started.</summary>
+    public void OnMachineRebooted() => _isUnstartedSinceBoot = State == ResourceState.Unknown;
+
     /// <summary>Notes that the resource may be migrating here, because no record shows whether it is.</summary>
     public void SuspectMigration() => MayHaveUnrecordedMigration = Definition.AllowsMigration && !IsProbingDisabled;
 
@@ -456,6 +463,8 @@ internal sealed class LocalResource(
     public void EnterState(ResourceState state, Effects effects, bool isMonitorDue = false)
     {
         _hasBeenHealthy |= state.IsRunning();
+        _isUnstartedSinceBoot &= state
+            is ResourceState.Unknown or ResourceState.Failed or ResourceState.Stopping or ResourceState.StopFailed;
         var previousState = State;
         State = state;
         MayRetryStop = false;
@@ -644,15 +653,26 @@ internal sealed class LocalResource(
     }
 
     /// <summary>
-    /// Called after a failed stop on a node that was just reset. If the resource has not been healthy since, blocks it
-    /// instead of having the node fenced again. Another reset would run into the same fault, and a watchdog cannot
-    /// leave its node off (scenario <c>a-hung-file-server-causes-no-loop-of-resets</c>). Only a clone that is not
-    /// promotable, and not limited to one instance, may be blocked, because its other instances do not wait for it.
+    /// Handles a failed stop on a node that was just reset, and returns the state that follows. If the resource has not
+    /// been healthy since, another reset would run into the same fault, and a watchdog cannot leave its node off.
     /// </summary>
-    public void BlockIfBrokenSinceBoot()
+    /// <remarks>
+    /// An instance of a plain clone is blocked, because the other instances do not wait for it
+    /// (scenario <c>a-hung-file-server-causes-no-loop-of-resets</c>). Any other resource would then run nowhere. So if
+    /// nothing has started it since the boot, it counts as stopped and is banned from this node. The reset is the
+    /// evidence, exactly as it is when the cluster recovers the resource while the node still boots
+    /// (scenario <c>a-node-whose-agent-hangs-is-reset-only-once</c>).
+    /// </remarks>
+    public ResourceState OnStopFailedAfterReset()
     {
         if (!_hasBeenHealthy && Definition.CloneOptions is { IsPromotable: false, Max: not 1 })
             RequiredRecovery = OnFail.Block;
+        if (!_isUnstartedSinceBoot || RequiredRecovery != OnFail.Fence) return ResourceState.StopFailed;
+        RequiredRecovery = OnFail.Ignore;
+        RecordError(
+            ResourceStatus.TruncateReason($"not started since its node was reset, but {FailureReason}"),
+            LastFailedAction, ResourceBan.Here);
+        return ResourceState.Stopped;
     }
 
     /// <summary>Requests a reload if an instance may be running. One that starts later needs none.</summary>

@@ -194,6 +194,7 @@ internal abstract class LocalResourceRegistry
                 resource.IsNewSinceOrphans = resource.MayBeAlias;
 
         RestoreExpectedMigrations(started);
+        if (_store.HasMachineRebooted) Array.ForEach(_configured, static each => each.OnMachineRebooted());
     }
 
     private static bool HasSuccessor(DefinitionRecord record) => record.Successor != "";

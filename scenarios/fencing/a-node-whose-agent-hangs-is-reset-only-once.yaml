@@ -1,15 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: the node is reset because its stop has timed out. After its boot the probe hangs too, so the resource may run
-# there and starts nowhere else. The stop times out again, and the node is reset again. `fence-loop-window` keeps a node
-# off only where a power switch fences it.
-# Remedy: repair the agent or what it waits for, or switch the node off.
 ocf: 1
-name: a-node-whose-agent-hangs-is-reset-in-a-loop
-summary: An agent hangs on one node, also after a boot. The watchdog resets that node again and again, and the resource runs nowhere.
-tags: [served-during-faults, fencing]
+name: a-node-whose-agent-hangs-is-reset-only-once
+summary: An agent hangs on one node, also after a boot. The watchdog resets that node once, and the resource then runs on another.
+tags: [fencing, watchdog]
 seeds: 1..50
 limit: 15m
-outcome: fail
 
 cluster:
   nodes: [n1, n2, n3]
