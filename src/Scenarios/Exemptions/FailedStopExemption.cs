@@ -13,7 +13,9 @@ internal static class FailedStopExemption
     public static Exemption Definition { get; } = new(
         "failed-stop",
         "A stop has failed on a node that is not fenced. While the others cannot fence that node, this exempts the "
-        + "node, the resource and the resources tied to it. It also exempts the ticket that the resource needs.")
+        + "node, the resource and the resources tied to it. It also exempts the ticket that the resource needs. A "
+        + "node that is fenced from its storage and fails to stop a resource is exempt too: it could write again if it "
+        + "were unfenced.")
     { AwaitsOperator = true };
 
     /// <summary>
@@ -40,6 +42,17 @@ internal static class FailedStopExemption
         var unfencedByPolicy = recovery.FindNodesWithFailedStop(resourcesThatDoNotFence);
         var underMaintenance = failedStopNodes.Where(node => (truth as IExactTruth)?.IsInMaintenance(node) == true);
         return unfencedByPolicy | underMaintenance;
+    }
+
+    /// <summary>
+    /// Returns the nodes that are fenced from their storage, and must stay so because a resource that uses the storage
+    /// does not stop (scenario <c>a-node-whose-stop-hangs-gets-its-storage-after-a-repair</c>).
+    /// </summary>
+    public static NodeSet FindNodesThatStayFenced(RecoveryContext recovery)
+    {
+        if (recovery.Truth is not IServiceTruth truth) return NodeSet.Empty;
+        var storageUsers = truth.Cluster.Resources.Where(each => each.RequiresUnfencing);
+        return recovery.FindNodesWithFailedStop(storageUsers).Where(node => !truth.HasStorage(node));
     }
 
     /// <summary>

@@ -52,6 +52,7 @@ internal sealed class RecoveryExemptions(RecoveryContext recovery)
         foreach (var exemption in FindGroupExemptions(group)) yield return (exemption, nodes);
         yield return (AwaitsCleanupExemption.Definition, AwaitsCleanupExemption.FindExemptNodes(recovery));
         yield return (FailedStopExemption.Definition, FailedStopExemption.FindExemptNodes(recovery));
+        yield return (FailedStopExemption.Definition, FailedStopExemption.FindNodesThatStayFenced(recovery));
         yield return (PillNotRegisteredExemption.Definition, PillNotRegisteredExemption.FindExemptNodes(_truth));
         yield return (
             UnevaluatedRuleExemption.Definition,

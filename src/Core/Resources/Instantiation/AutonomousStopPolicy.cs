@@ -174,8 +174,17 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
             if (resources.IsMonitored(resource.Definition.Index) && !resources.IsManaged(resource))
                 calls.ProbeAgain(resource, effects);
         }
+
+        if (Array.Find(resources.All, KeepsNodeFenced) is { } stuck)
+            effects.Raise(new StorageStillUsed(stuck.Definition.Id));
         ScheduleLeftoverCheck(effects);
     }
+
+    private static bool KeepsNodeFenced(LocalResource resource) => resource is
+    {
+        State: ResourceState.StopFailed or ResourceState.Stopping, LastFailedAction.Action: AgentAction.Stop,
+        Definition.RequiresUnfencing: true,
+    };
 
     private void ScheduleLeftoverCheck(Effects effects)
     {

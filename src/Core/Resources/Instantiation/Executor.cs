@@ -57,7 +57,7 @@ public sealed class Executor : IInstantiation, IDescribed
         [
             typeof(EverythingStopped), typeof(StorageUnused), typeof(FailuresChanged), typeof(StateEntered),
             typeof(ResourcesLeftRunning), typeof(TicketsIdle), typeof(DefinitionsStored), typeof(ServicesWeighed),
-            typeof(StoodDownIdle),
+            typeof(StoodDownIdle), typeof(StorageStillUsed),
         ],
         Tells = [typeof(FailureNoticed), typeof(InstanceChanged)],
         Commands =

@@ -36,3 +36,6 @@ public sealed record StorageChanged(StorageAccess Access, IReadOnlyList<FencingD
 /// Raised while access is cut: no resource that uses the storage is left here, so access may be restored.
 /// </summary>
 public sealed record StorageUnused : Event;
+
+/// <summary>Raised while access is cut: this resource may still use the storage, because its stop has failed.</summary>
+internal sealed record StorageStillUsed(string Resource) : Event;

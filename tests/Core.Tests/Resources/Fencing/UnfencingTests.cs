@@ -28,6 +28,22 @@ public sealed class UnfencingTests
         Assert.Equal(StorageAccess.Open, Assert.Single(next.Take<StorageChanged>()).Access);
     }
 
+    [Fact]
+    public void A_resource_that_keeps_its_node_fenced_is_reported_until_it_has_stopped()
+    {
+        var cluster = TestConfiguration.Of(3, new QuorumOptions());
+        cluster = cluster with { Fencing = [cluster.Fencing[0] with { Cuts = FencingScope.Storage }] };
+        var unfencing = new Unfencing(Self, cluster);
+        var node = new ComponentBench(unfencing, Self).Deliver(new Started(1, []));
+        Answer(node, PowerOutcome.Off);
+
+        node.Deliver(new StorageStillUsed("app"));
+        Assert.Contains(unfencing.Warnings, warning => warning.Contains("app cannot be stopped"));
+
+        node.Deliver(new StorageUnused());
+        Assert.DoesNotContain(unfencing.Warnings, warning => warning.Contains("app"));
+    }
+
     /// <summary>An order to cut it off may be carried out after the coordinator has given it up.</summary>
     [Fact]
     public void An_incarnation_that_loses_its_storage_ends()

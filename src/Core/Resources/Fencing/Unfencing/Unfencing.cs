@@ -40,6 +40,10 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
         "storage-may-be-fenced", "may be fenced by {device}: {why}",
         "fix the device, and run: ocf fence device test {device}");
 
+    private static readonly FindingKind StillUsedFinding = new(
+        "storage-still-used", "stays fenced from its storage, because {resource} cannot be stopped there; {remedy}",
+        "fix what keeps its agent from stopping it, or reboot that node");
+
     /// <summary>
     /// The timeout of the first check. It is short, because nothing is planned for this node until the device answers.
     /// </summary>
@@ -83,6 +87,9 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
     // Whether everything that used the storage here has stopped.
     private bool _isStorageUnused;
 
+    // The resource whose failed stop keeps the storage in use; null if there is none.
+    private string? _stuckResource;
+
     // Whether this incarnation has ever been in a view that may manage resources, which normally means a quorate one.
     private bool _hasJoined;
     private bool _isQuorate;
@@ -117,7 +124,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
         Hears =
         [
             typeof(ViewInstalled), typeof(QuorumDecided), typeof(StorageUnused), typeof(Reconfigured),
-            typeof(ConnectivityChanged), typeof(NodeLeaving), typeof(AdmissionChanged),
+            typeof(ConnectivityChanged), typeof(NodeLeaving), typeof(AdmissionChanged), typeof(StorageStillUsed),
         ],
         Raises = [typeof(StorageChanged), typeof(RestartsAwaited), typeof(PeersIgnored)],
         Tells = [typeof(StorageLifeOver), typeof(UnfencingLearned)],
@@ -132,7 +139,8 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
         let why = ExplainMissingAccess(deviceState)
         select deviceState.Access == StorageAccess.Cut
             ? FencedFinding.About(deviceState.Device.Id, why)
-            : MayBeFencedFinding.About(deviceState.Device.Id, why));
+            : MayBeFencedFinding.About(deviceState.Device.Id, why))
+        .Concat(_stuckResource is null ? [] : [StillUsedFinding.About(_stuckResource)]);
 
     private bool MayManageResources => Authority.MayManage(_isQuorate, _configuration);
 
@@ -212,6 +220,9 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
                 break;
             case StorageUnused:
                 OnStorageUnused(effects);
+                break;
+            case StorageStillUsed used:
+                _stuckResource = used.Resource;
                 break;
             case StorageRestart restart when _view is not null:
                 OnPeerAnnouncedRestart(input.From, restart, _view, effects);
@@ -373,6 +384,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
     {
         Invariant.That(_reportedAccess == StorageAccess.Cut && !_isStorageUnused);
         _isStorageUnused = true;
+        _stuckResource = null;
         AwaitQuorum(effects);
     }
 
