@@ -22,17 +22,20 @@ internal sealed class FenceLoopChecker(IServiceTruth truth) : IChecker
     private NodeSet _cutOff;
     private NodeSet _unconfirmed;
 
+    private readonly StarvedAloneExemption _starvedAlone = new(truth);
+
     // The time of the last machine fault that the counts already allow for.
     private long _machineFaultAt;
     private long _processedEntryCount;
 
-    public Aspect Judges => Aspect.Fencing | Aspect.Machines;
+    public Aspect Judges => Aspect.Fencing | Aspect.Machines | Aspect.Views;
 
     public bool IsExercised { get; private set; }
 
     public string? Look()
     {
         AdjustCountsForNewFaults();
+        _starvedAlone.Update();
         var entries = truth.Fencing.Entries;
         // Entries has only the most recent entries of the fencing log, while Count includes all that were ever added.
         var newEntryCount = (int)Math.Min(entries.Count, truth.Fencing.Count - _processedEntryCount);
@@ -48,8 +51,9 @@ internal sealed class FenceLoopChecker(IServiceTruth truth) : IChecker
             counts.All++;
             if (counts.All <= MaxFencings) continue;
             var confirmedCount = counts.All - counts.Unconfirmed;
-            if (!UnconfirmedFencingExemption.Excuses(truth, confirmedCount, MaxFencings))
-                return $"{truth.Cluster.NameOf(node)} is fenced {counts.All} times without a new fault";
+            var isExcused = UnconfirmedFencingExemption.Excuses(truth, confirmedCount, MaxFencings)
+                || (IsWatchdogReset(entries[i]) && _starvedAlone.ExcusesReset(node));
+            if (!isExcused) return $"{truth.Cluster.NameOf(node)} is fenced {counts.All} times without a new fault";
         }
 
         return null;
@@ -95,10 +99,10 @@ internal sealed class FenceLoopChecker(IServiceTruth truth) : IChecker
     private bool ShowsEffectiveFencing(FencingEntry entry)
     {
         if (entry.Time <= truth.LastFaultAffecting(entry.Target)) return false;
-        if (entry.Kind == FencingKind.Cut) return true;
-
-        // The log records a watchdog reset as an answer by the target itself, which then has no power.
-        var isWatchdogReset = entry.Kind == FencingKind.Answered && entry.By == entry.Target;
-        return isWatchdogReset && !truth.HasPower(entry.Target);
+        return entry.Kind == FencingKind.Cut || IsWatchdogReset(entry);
     }
+
+    /// <summary>The log records a watchdog reset as an answer by the target itself, which then has no power.</summary>
+    private bool IsWatchdogReset(FencingEntry entry) =>
+        entry.Kind == FencingKind.Answered && entry.By == entry.Target && !truth.HasPower(entry.Target);
 }

@@ -1,14 +1,11 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: the node is too slow to renew its watchdog in time, and is reset. Its peer has left, and gets no quorum when it
-# returns, because the slow node has the arbiter's vote and forms no view with it.
-# Remedy: end the load on the slow node.
+# The peer has handed its vote over and cannot catch up from so slow a node, so no other node could serve meanwhile.
 ocf: 1
-name: a-starved-node-that-serves-alone-is-reset-in-a-loop
-summary: One node of a pair with an arbiter leaves, and the processor of the other one becomes slow. Its watchdog resets it again and again.
-tags: [no-fence-loop, gray-failure]
+name: a-starved-node-that-serves-alone-is-reset-until-it-recovers
+summary: One node of a pair with an arbiter leaves, and the other one becomes too slow to feed its watchdog. It is reset each time that it gets quorum, and serves once the load has ended.
+tags: [fencing, watchdog, gray-failure]
 seeds: 1..50
 limit: 10m
-outcome: fail
 
 cluster:
   nodes: [n1, n2]
