@@ -10,6 +10,7 @@ public sealed class PythonTypeTests
     [InlineData("tests/Real.Tests/Lab/dba")]
     [InlineData("tests/Real.Tests/Network")]
     [InlineData("tests/Real.Tests/Releases")]
+    [InlineData("tests/Real.Tests/Soak --disable-error-code import")] // The client is installed from its wheel.
     [InlineData("packaging/site")]
     // Ansible has no types, and it joins module_utils to the modules only in a play.
     [InlineData("packaging/ansible/roles/ocf/library --ignore-missing-imports")]

@@ -20,6 +20,7 @@ public sealed partial class TreeTests
         ["tests/Real.Tests/Monitoring"] = "the monitor beside real nodes",
         ["tests/Real.Tests/Operator"] = "seeded commands at the whole program, judged by the files of its agents",
         ["tests/Real.Tests/Releases"] = "what earlier releases have stored and offered, against the whole program",
+        ["tests/Real.Tests/Soak"] = "what all packaged programs use in hours of commands, faults and clients",
         ["tests/Scheduler.Tests/Mutants"] = "compares plans for mutated cases with those of another scheduler",
         ["tests/Scheduler.Tests/Oracle"] = "compares plans for random clusters with those of another scheduler",
         ["tests/Scheduler.Tests/Speed"] = "measures plans for large clusters",

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using LockMonitor = System.Threading.Monitor; // In Real.Tests, Monitor is the namespace Ocf.Monitor.
 
 namespace Ocf.Tests;
 
@@ -103,7 +104,7 @@ public sealed class TestProcess
 
     private void Await(string what, Func<bool> condition)
     {
-        for (var clock = Stopwatch.StartNew(); !condition(); Monitor.Wait(_lines, TimeSpan.FromSeconds(1)))
+        for (var clock = Stopwatch.StartNew(); !condition(); LockMonitor.Wait(_lines, TimeSpan.FromSeconds(1)))
         {
             if (_hasEnded) Assert.Fail($"exit code {_process.ExitCode} before {what}: {this}");
             if (clock.Elapsed > Limit) Assert.Fail($"timed out waiting for {what}: {this}");
@@ -124,7 +125,7 @@ public sealed class TestProcess
         lock (_lines)
         {
             change();
-            Monitor.PulseAll(_lines);
+            LockMonitor.PulseAll(_lines);
         }
     }
 }
