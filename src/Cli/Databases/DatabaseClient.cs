@@ -131,6 +131,8 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
             return;
         }
 
+        await RevertParametersAsync(database);
+
         // A failed upgrade stays open, because it cannot roll back by itself, so undo it. No client has written to the
         // new version, so nothing is lost.
         if (procedure.IsOpen
@@ -171,16 +173,13 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
             command.Resource, each => each.Procedure is not { IsOpen: true } current || current.Id != running?.Id,
             ProgressInterval);
         if (running is not null) CheckIsCancelled(label, command.Resource, running, database?.Procedure);
-        // UndoneInPart is the place of the newer version if the undoing of an upgrade has stopped halfway, else null.
-        if (running is null && database?.UndoneInPart is null)
+        if (running is null && database?.PlaceToReturnTo is null)
         {
             terminal.Output.WriteLine($"{label}: nothing was under way; the notice of the last failure is removed");
             return;
         }
 
-        // After a partial undo, the resource's parameters name the old version, while the data is still that of the
-        // newer one. So point the resource at the newer version again.
-        if (database?.UndoneInPart is { } upgraded) await UpdateServerPlaceAsync(command.Resource, upgraded);
+        await RevertParametersAsync(database);
         var hasPrimary = HasPrimary(await ReadUntilAsync(command.Resource, HasPrimary, OutageTimeout));
         terminal.Output.WriteLine(
             $"{label}: done{(hasPrimary ? "" : ", but the database has no primary; see 'ocf status'")}");
@@ -244,10 +243,21 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
         var current = await FollowAsync(
             label, resource, id, each => each.Goal.Place is null || each.Stage != DatabaseStage.Checking);
         if (current.Procedure.Goal.GetRequiredParameters(current.Procedure.Stage) is { } place)
+        {
             await UpdateServerPlaceAsync(resource, place);
+            // Another operator may have cancelled the procedure while that change was under way.
+            current = await FollowAsync(label, resource, id, _ => true);
+        }
+
         return WaitsForCompletion
             ? await FollowAsync(label, resource, id, each => !each.IsOpen || each.Failure != "")
             : current;
+    }
+
+    /// <summary>Points the resource at its data again, if the parameters of a cancelled procedure were set.</summary>
+    private async Task RevertParametersAsync(DatabaseSummary? database)
+    {
+        if (database?.PlaceToReturnTo is { } place) await UpdateServerPlaceAsync(database.Id, place);
     }
 
     /// <summary>

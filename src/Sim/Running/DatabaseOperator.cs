@@ -15,6 +15,7 @@ namespace Ocf.Sim;
 /// <item>It polls the database's record in the replicated state, which shows the procedure's stage.</item>
 /// <item>Once the upgrade has passed its check, it sets the resource's version parameter in the cluster file.</item>
 /// <item>If the upgrade fails, it orders an undo, and supervises that in the same way.</item>
+/// <item>If the upgrade is cancelled after the command has set the version, it sets the old version again.</item>
 /// </list>
 /// MODEL: if the operator's node is lost, the command is repeated at another node, for two minutes.
 /// </remarks>
@@ -76,21 +77,17 @@ internal sealed class DatabaseOperator(
             {
                 var databaseRecord = DatabaseKeys.Parse<DatabaseRecord>(
                     response.Entries.Select(each => each.Value).FirstOrDefault());
-                // If the operator has cancelled an undo, the database stays on the upgraded version, which the record
-                // keeps in Former.Successor. Once no procedure is open, set the version parameter back to that version.
-                // Here and below, Parameters[0] is "version=N".
                 var isCancellation = task is null;
-                if (isCancellation
-                    && databaseRecord is { Former.Successor: { } upgraded, Procedure: not { IsOpen: true } })
-                    editor.AddEdit($"resource update {_resourceId} {upgraded.Parameters[0]}");
+                if (isCancellation && FindPlaceAfterCancellation(databaseRecord) is { } place) SetVersion(place);
 
                 // Stop polling if the record holds no procedure, or a different one than the operator ordered.
                 if (databaseRecord?.Procedure is not { } procedure || procedure.Goal.Task != task) return;
-                if (!isVersionSet && procedure.Goal.GetRequiredParameters(procedure.Stage) is { } requiredVersion)
-                {
-                    var refusal = editor.AddEdit($"resource update {_resourceId} {requiredVersion.Parameters[0]}");
-                    isVersionSet = refusal is null;
-                }
+                if (!isVersionSet && procedure.Goal.GetRequiredParameters(procedure.Stage) is { } requiredPlace)
+                    isVersionSet = SetVersion(requiredPlace);
+
+                // Another operator has cancelled the upgrade. Edits apply in order, so this one follows the first.
+                if (isVersionSet && procedure is { Stage: DatabaseStage.Failed, From: { } original })
+                    SetVersion(original);
 
                 // From the stage Following on, the procedure cannot fail any more.
                 if (procedure.Stage >= DatabaseStage.Following) return;
@@ -104,6 +101,28 @@ internal sealed class DatabaseOperator(
             scheduler.After(PollInterval, () => SuperviseProcedure(task, isVersionSet));
         });
     }
+
+    /// <summary>Returns the place whose version a cancellation must set again, or null if there is none.</summary>
+    private ServerPlace? FindPlaceAfterCancellation(DatabaseRecord? record)
+    {
+        // After a cancelled undo the database stays on the upgraded version, which the record keeps in Successor.
+        if (record is { Former.Successor: { } upgraded, Procedure: not { IsOpen: true } }) return upgraded;
+
+        // For a cancelled upgrade, the status says whether its version was set.
+        var places =
+            from node in world.Nodes
+            where node.HasManager
+            let situation = (node.Stack?.Of<IManager>() as IPlanningManager)?.Overview.CurrentSituation
+            where situation is not null
+            from @group in situation.Value.Configuration.Groups
+            where @group.Has(_resourceId)
+            select DatabaseCopies.Create(@group, situation.Value)?.PlaceToReturnTo;
+        return places.FirstOrDefault(place => place is not null);
+    }
+
+    /// <summary>Edits the resource's version parameter, and returns whether the edit is valid.</summary>
+    private bool SetVersion(ServerPlace place) =>
+        editor.AddEdit($"resource update {_resourceId} {ServerPlace.VersionKey}={place.Version}") is null;
 
     /// <summary>
     /// Sends a request to the next healthy member with quorum. The callback gets null if there is none, and is never

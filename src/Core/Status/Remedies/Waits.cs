@@ -249,10 +249,10 @@ internal sealed class Waits(
     /// </summary>
     private AdvisedWait? FindProcedureWait(ResourceGroup group, Situation situation, DatabaseCopies copies)
     {
-        // The undoing of an upgrade was cancelled after it had set the old version's parameters.
-        if (copies.UndoneInPart is { } upgraded)
+        // An upgrade or its undo was cancelled, and its parameters were set all the same.
+        if (copies.PlaceToReturnTo is { } place)
             return CreateWait(
-                group.Id, $"its data is of version {upgraded.Version}, and its parameters are not",
+                group.Id, $"its data is of version {place.Version}, and its parameters are not",
                 [new Advice(AdviceKind.Cancel, copies.Id) { Condition = "to go on with that data" }]);
         if (copies.State.Record.Procedure is not { } procedure || copies.Procedure is not { } summary) return null;
 
@@ -264,7 +264,7 @@ internal sealed class Waits(
             Condition = "to go on with the data from before",
         };
 
-        // An upgrade has ended without new data, but copies already run with the parameters of the new version.
+        // No upgrade has left new data, but copies run with the parameters of a newer version.
         if (copies.StrandedDataPlace is { Version: var version })
             return CreateWait(group.Id, $"its data is of version {version}, and its parameters are not", [endAdvice]);
 

@@ -213,9 +213,8 @@ internal sealed class DatabaseCommandValidator(
     /// <summary>Cancels the open procedure, or cleans up after one that has failed or was cancelled in part.</summary>
     private DatabaseCommandResult PlanCancel()
     {
-        // UndoneInPart is set if an undo of an upgrade was cancelled after it had set the old version's parameters. The
-        // record needs no change then, and only the parameters must be set back.
-        if (copies.UndoneInPart is { } place)
+        // If the parameters of a cancelled procedure were set, the record needs no change. The client sets them back.
+        if (copies.PlaceToReturnTo is { } place)
             return new(Next: null, [HarmlessStep($"set {place.Parameters[0]} again")]);
         if (Record.Procedure is { Stage: DatabaseStage.Failed, IsCheckOnly: false } && Primary is not null)
             return new(Record with { Procedure = null }, [HarmlessStep($"forget the failed {copies.Procedure?.Name}")]);

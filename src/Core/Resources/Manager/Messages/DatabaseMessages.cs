@@ -11,9 +11,9 @@ namespace Ocf.Resources;
 /// <param name="IsUnreachable">The primary listens on none of its node's addresses.</param>
 /// <param name="IsFull">A disk of the primary is full, so writes fail.</param>
 /// <param name="Procedure">The latest restart, restore, upgrade or undo; null if there has been none.</param>
-/// <param name="UndoneInPart">
-/// Null unless the undoing of an upgrade was cancelled halfway. It then holds the server version and the paths at which
-/// the data is. See <see cref="DatabaseCopies.UndoneInPart"/>.
+/// <param name="PlaceToReturnTo">
+/// Null unless an upgrade or its undo was cancelled, and its parameters were set all the same. It then holds the server
+/// version and the paths at which the data is.
 /// </param>
 [Wire]
 internal sealed partial record DatabaseSummary(
@@ -25,7 +25,7 @@ internal sealed partial record DatabaseSummary(
     [Since(FeatureLevel.CopyConditions)] bool IsUnreachable = false,
     [Since(FeatureLevel.DatabaseProcedures)] ProcedureSummary? Procedure = null,
     [Since(FeatureLevel.FullDatabaseDisks)] bool IsFull = false,
-    [Since(FeatureLevel.VerifiedRestores)] ServerPlace? UndoneInPart = null);
+    [Since(FeatureLevel.VerifiedRestores)] ServerPlace? PlaceToReturnTo = null);
 
 /// <summary>The status of a database's latest procedure: a restart, a restore, an upgrade or its undoing.</summary>
 /// <param name="Awaited">The names of the nodes for which the current stage waits.</param>

@@ -59,22 +59,23 @@ internal sealed class DatabaseCopies(
     }
 
     /// <summary>
-    /// Where the upgraded data is, if an undo of the upgrade was cancelled halfway; otherwise null. An undo is halfway
-    /// if the resource's parameters already name the old version, although the upgrade is not undone and no procedure
-    /// is in progress.
+    /// Where the data is, if an upgrade or its undo has ended without effect, but the resource's parameters name the
+    /// version at which it aimed; otherwise null. The database has no primary until the parameters name this place.
     /// </summary>
-    public ServerPlace? UndoneInPart
+    /// <remarks>
+    /// The parameters and the record change in separate commits, so a cancellation can overtake the change of the
+    /// parameters (scenario <c>a-cancelled-upgrade-takes-back-its-late-change-of-version</c>).
+    /// </remarks>
+    public ServerPlace? PlaceToReturnTo => state.Record switch
     {
-        get
-        {
-            if (state.Record.Former is not { } beforeUpgrade) return null;
-            var isProcedureInProgress = state.Record.Procedure is { IsOpen: true };
-            if (isProcedureInProgress || !IsConfiguredFor(beforeUpgrade.Place)) return null;
-
-            // Successor is where the upgraded database ran when the undo began.
-            return beforeUpgrade.Successor;
-        }
-    }
+        { Procedure.IsOpen: true } => null,
+        // Only an upgrade has From, which is where the database ran before it.
+        { Procedure: { Stage: DatabaseStage.Failed, From: { } original, Goal.Place: { } goal } }
+            when IsConfiguredFor(goal) => original,
+        // Successor is where the upgraded database ran when the undo began.
+        { Former: { } beforeUpgrade } when IsConfiguredFor(beforeUpgrade.Place) => beforeUpgrade.Successor,
+        _ => null,
+    };
 
     /// <summary>
     /// Where the data is, if it is "stranded": the copies run with the parameters of a newer version, but no upgrade
@@ -130,7 +131,7 @@ internal sealed class DatabaseCopies(
         IsUnreachable: PrimaryCopy is { IsUnreachable: true },
         Procedure: Procedure,
         IsFull: PrimaryCopy is { Room: DiskRoom.Full },
-        UndoneInPart: UndoneInPart);
+        PlaceToReturnTo: PlaceToReturnTo);
 
     /// <summary>Whether the primary's commits await a synchronous standby, but none of those streams.</summary>
     private bool AreCommitsBlocked => PrimaryCopy is { Rule: { IsAlone: false } rule }
