@@ -10,6 +10,9 @@ internal interface IRecoveryCommands
 {
     bool HasBackup { get; }
 
+    /// <summary>The removed nodes that this node's cluster file no longer lists.</summary>
+    NodeSet GetRemovalsKnownTo(NodeId node) => NodeSet.Empty;
+
     /// <summary>Tells the node to go on without the nodes that are declared lost.</summary>
     /// <param name="lost">The nodes that are declared lost, which have no power.</param>
     void Recover(NodeId node, NodeSet lost, Action<string?> onDone);

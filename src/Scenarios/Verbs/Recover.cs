@@ -39,7 +39,8 @@ internal sealed record Recover(NodeSelector Nodes) : DirectVerb
         var nodesToReplace = NodeSet.Empty;
         foreach (var node in host.GetTargets(Nodes, Command))
         {
-            var absentMembers = host.Cluster.MemberNodes - (host.Facts.ViewOf(node)?.Nodes ?? NodeSet.Empty);
+            var members = host.Cluster.MemberNodes - host.Injector.Recovery.GetRemovalsKnownTo(node);
+            var absentMembers = members - (host.Facts.ViewOf(node)?.Nodes ?? NodeSet.Empty);
             var abortReason = absentMembers.Where(host.Facts.HasPower).IsEmpty ? null : "an absent member has power";
             if (!host.CheckReachable(node, Command) || host.ReportIfRefused(Command, abortReason)) continue;
             host.Injector.Recovery.Recover(node, absentMembers, refusal =>

@@ -25,6 +25,9 @@ internal sealed class SimRecovery(World world, AppliedFiles appliedFiles, Action
 
     public bool HasBackup => _backup is not null;
 
+    public NodeSet GetRemovalsKnownTo(NodeId node) =>
+        world.RemovedNodes - world.Nodes[node.Index].Installation.File.AllNodes;
+
     /// <summary>
     /// Recovers in two requests. The first names no lost nodes and no file, and so only asks for the plan. The second
     /// carries it out.
