@@ -1,6 +1,7 @@
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Resources;
+using Ocf.Scenarios;
 
 namespace Ocf.Sim;
 
@@ -17,6 +18,9 @@ internal sealed class PredictedState
     private readonly NodeSet[] _promoted;
     private readonly NodeSet[] _untouched;
     private readonly bool _losesQuorum;
+
+    // The indices of the databases whose primary the dry run has declared unknown.
+    private readonly List<int> _electingDatabases = [];
 
     /// <summary>
     /// Some steps are delayed until <c>shutdown-lock-limit</c> has passed. This is the state after those steps too, or
@@ -53,6 +57,9 @@ internal sealed class PredictedState
                 ApplyStep(step with { Action = step.Action[PreviewStep.Later.Length..] }, node);
             else _delayedState ??= new PredictedState(world, answerParts, includesDelayedSteps: true);
         }
+
+        if (answerParts[0].Consequences.Any(each => each.Kind == Consequence.Election))
+            RecordElections(answerParts.SelectMany(part => part.Steps));
     }
 
     public bool IsRefused { get; }
@@ -87,17 +94,42 @@ internal sealed class PredictedState
         foreach (var node in _expectedRunningDaemons & cluster.MemberNodes)
             if (_world.Truth.Beliefs.IsQuorate(node) != expectsQuorum)
                 return $"{cluster.NameOf(node)} has {(_losesQuorum ? "kept" : "lost")} its quorum";
+
+        // The places of the other resources were predicted for the likely winner, and mean nothing if another has won.
+        var hasOtherWinner = _electingDatabases.Exists(HasOtherPrimary);
         foreach (var (id, index) in cluster.Resources.Select(each => (each.Id, each.Index)))
         {
+            if (hasOtherWinner && !_electingDatabases.Contains(index)) continue;
             var active = _world.Truth.Resource(index).PresentOn;
             if (active != _active[index])
                 return $"{id} runs on {FormatNodes(active)}, not on {FormatNodes(_active[index])}";
             var promoted = _world.Truth.Promotion(index).PresentOn;
-            if (promoted != _promoted[index])
+            if (promoted != _promoted[index] && !(hasOtherWinner && HasOtherPrimary(index)))
                 return $"{id} is promoted on {FormatNodes(promoted)}, not on {FormatNodes(_promoted[index])}";
         }
 
         return null;
+    }
+
+    private bool HasOtherPrimary(int database) =>
+        _world.Truth.Promotion(database).PresentOn is { Count: 1 } primary && primary != _promoted[database];
+
+    /// <summary>
+    /// Notes the databases that the steps promote. A resource that a constraint ties to one of them may have to stop
+    /// for another winner, so it no longer counts as untouched.
+    /// </summary>
+    private void RecordElections(IEnumerable<PreviewStep> steps)
+    {
+        var cluster = _world.Configuration;
+        var promoted = steps.Where(step => step.Action == AgentAction.Promote.Word())
+            .Select(step => cluster.Resources[_world.IndexOf(step.Resource)]);
+        foreach (var database in promoted.Where(each => each.IsDatabase))
+        {
+            _electingDatabases.Add(database.Index);
+            var tiedGroups = RelatedGroups.Find(cluster.Groups[cluster.FindGroupWith(database.Id)], cluster);
+            foreach (var tied in tiedGroups.SelectMany(group => group.Members).Where(each => each != database))
+                _untouched[tied.Index] = NodeSet.Empty;
+        }
     }
 
     private void ApplyStep(PreviewStep step, NodeId node)

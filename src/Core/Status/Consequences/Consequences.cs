@@ -41,6 +41,7 @@ internal static class Consequences
             yield return new(Consequence.Outage, $"run {FormatList(stopped)} on no node", IsHarmful: true);
         if (demoted.Count > 0)
             yield return new(Consequence.Outage, $"have no primary of {FormatList(demoted)}", IsHarmful: true);
+        foreach (var each in DescribeElections(dryRun)) yield return each;
 
         // Without quorum, this site loses all tickets that it leases. With quorum, it may still hand over a ticket
         // whose resource stops.
@@ -153,6 +154,19 @@ internal static class Consequences
                 Consequence.Outage,
                 $"block the kernel's DLM until the fencing of {names}; first let the cluster manage it again",
                 IsHarmful: true);
+    }
+
+    /// <summary>Says which of the predicted primaries are not known, because an election will choose them.</summary>
+    private static IEnumerable<Consequence> DescribeElections(DryRun dryRun)
+    {
+        var resources = dryRun.Before.Configuration.Resources;
+        var ids = FormatList(dryRun.UncertainPromotions.Select(each => resources[each.Resource].Id).Distinct());
+        if (ids != "")
+            yield return new(
+                Consequence.Election,
+                $"elect the primary of {ids} once the copies have started; the winner is not known yet, so the primary "
+                + "and what follows it may get another node than these steps name",
+                IsHarmful: false);
     }
 
     private static Consequence DescribeLostTickets(string ids) =>

@@ -82,6 +82,17 @@ internal sealed class DryRun : IForecastLog
             || (!Before.Members.Contains(node) && Before.Detached.IsActiveOn(node, resource.Id))
         select new PreviewStep(PreviewStep.LeaveRunning, resource.Id, Cluster.NameOf(node));
 
+    /// <summary>
+    /// The predicted promotions of databases for which another copy may be elected. The promotion scores follow from
+    /// what the copies report, and a copy that has yet to start has not reported how much WAL it has or must replay.
+    /// </summary>
+    public IEnumerable<PlannedAction> UncertainPromotions =>
+        from promotion in Actions
+        where promotion.Action == AgentAction.Promote && !IsFavoredInElection(promotion)
+        where After.Table.RunningOn(promotion.Resource).Count > 1
+        where Actions.Exists(each => each.Resource == promotion.Resource && each.Action == AgentAction.Start)
+        select promotion;
+
     private ClusterConfiguration Cluster => Before.Configuration;
 
     /// <summary>Simulates what the cluster does from this situation on, without any command.</summary>
@@ -178,6 +189,18 @@ internal sealed class DryRun : IForecastLog
     {
         Add(PreviewStep.StopNode, nodes - Restarted);
         Add(PreviewStep.RestartNode, nodes & Restarted);
+    }
+
+    /// <summary>
+    /// Whether the promoted node wins whatever the copies report: it is the last primary, or an operator has chosen it.
+    /// True for a resource that is no database, because that holds no election.
+    /// </summary>
+    private bool IsFavoredInElection(PlannedAction promotion)
+    {
+        if (Before.Databases?[promotion.Resource] is not { Record: var record }) return true;
+        var group = Cluster.FindGroupWith(Cluster.Resources[promotion.Resource].Id);
+        var isLastPrimary = !record.IsElecting && record.Primary?.Node == promotion.Node;
+        return isLastPrimary || record.Forced == promotion.Node || After.Preferred[group] == promotion.Node;
     }
 
     /// <summary>Returns a copy with its own table, in which all actions in progress have succeeded.</summary>

@@ -35,7 +35,7 @@ public sealed partial record PreviewStep(
 }
 
 /// <summary>An effect of a previewed command that its steps do not show, such as a loss of quorum.</summary>
-/// <param name="Kind">One of quorum, outage, fencing, site, clients, data and node.</param>
+/// <param name="Kind">One of quorum, outage, fencing, site, clients, data, election and node.</param>
 /// <param name="Text">A phrase for the operator that completes the sentence "the cluster would".</param>
 /// <param name="IsHarmful">
 /// The consequence is known to interrupt a service or a client, so <c>ocf</c> asks or warns first.
@@ -49,6 +49,7 @@ public sealed partial record Consequence([Max(20)] string Kind, [Max(1000)] stri
     internal const string Node = "node";
     internal const string Site = "site";
     internal const string Clients = "clients";
+    internal const string Election = "election";
 }
 
 /// <summary>

@@ -1,13 +1,11 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: the dry run places the primary by the scores that it knows. The copies elect it only when they have started.
-# Remedy: none is needed. A copy with all writes is promoted.
+# The copies elect the primary only when they have started. With seed 22 another one wins than the steps name.
 ocf: 1
-name: a-dry-run-names-the-wrong-winner-of-an-election
-summary: A database is disabled while its primary moves. The dry run of the enable names another primary than the copies then elect.
+name: a-dry-run-does-not-know-the-winner-of-an-election
+summary: A database is disabled while its primary moves. The dry run of the enable says that the next primary is not known.
 tags: [true-dry-run, operators]
-seeds: 1..50
+seeds: [1..50, 22]
 limit: 5m
-outcome: fail
 
 cluster:
   nodes: [n1, n2, n3]
