@@ -3,7 +3,7 @@
 # Remedy: as that command says, stop the other survivors and run one node without --max-protocol-level.
 ocf: 1
 name: at-level-2-no-recovery-brings-the-quorum-back
-summary: At protocol level 2 one of three stores is damaged, and another node gets an empty disk. No command of that level brings quorum back.
+summary: At protocol level 2 one of three nodes is cut off until repaired, and another gets an empty disk. No command of that level brings quorum back.
 tags: [converges, disk]
 seeds: 1..50
 limit: 7m
@@ -15,7 +15,7 @@ cluster:
   fencing: [{id: pdu, agent: "sim:power-switch"}]
 
 steps:
-  - {at: 0s, disk: {node: n1, how: bit-rot}}
+  - {at: 1s, unplug: n1}
   - {at: 1s, disk: {node: n3, how: reinstalled}}
 
 expect:

@@ -29,6 +29,9 @@ internal sealed class SimAdministrator(World world, IScenarioHost host, Action<V
 
     // The nodes whose disks this operator has already replaced.
     private NodeSet _nodesWithReplacedDisk;
+
+    // The nodes on which this operator has tried to start the daemon, and so has seen its error message.
+    private NodeSet _startedNodes;
     private int _rounds;
 
     public bool HasGivenUp => _rounds >= MaxRounds;
@@ -36,21 +39,39 @@ internal sealed class SimAdministrator(World world, IScenarioHost host, Action<V
     private ClusterConfiguration Cluster => world.Configuration;
 
     /// <summary>
-    /// The node whose status the operator reads: the coordinator, or else a node of the largest partition, preferably a
-    /// healthy one. Null if no node can answer.
+    /// The nodes that can answer with a status, in the order in which the operator asks them: the coordinator, and then
+    /// the nodes of the largest partition, healthy ones first.
     /// </summary>
-    private SimNode? StatusNode => world.Nodes
+    private IEnumerable<SimNode> StatusNodes => world.Nodes
         .Where(node => node.HasManager && !node.IsFrozen && !Cluster.RemoteNodes.Contains(node.Id))
-        .MaxBy(node => (
+        .OrderByDescending(node => (
             node.Stack?.Of<IManager>().IsCoordinator == true, host.Facts.ViewOf(node.Id)?.Nodes.Count ?? 0,
             node.IsHealthy));
 
     /// <summary>
-    /// Applies one remedy for each wait. Returns false if the status offers none that can be applied.
+    /// Applies the remedies of one node's status, or else that of a daemon which refuses to start. Returns false if
+    /// there is none that can be applied.
     /// </summary>
     public bool TryRemedies()
     {
-        if (StatusNode is not { Stack: { } stack } statusNode) return false;
+        var statusNodes = StatusNodes.ToList();
+        if (statusNodes is []) return false;
+        if (TryRemediesOf(statusNodes[0]) || TryReplaceDamagedDisks()) return true;
+
+        // The largest partition may be unable to go on, while a smaller one offers a remedy (scenario
+        // `a-split-restore-is-recovered-on-the-side-with-votes`). No operator recovers a minority beside a quorum.
+        var hasQuorum = statusNodes.Exists(node => host.Facts.Quorate(node.Id));
+        if (hasQuorum) return false;
+        foreach (var node in statusNodes.Skip(1))
+            if (TryRemediesOf(node))
+                return true;
+        return false;
+    }
+
+    /// <summary>Applies one remedy for each wait in the node's status. Returns false if none can be applied.</summary>
+    private bool TryRemediesOf(SimNode statusNode)
+    {
+        if (statusNode.Stack is not { } stack) return false;
         if (TryReplaceDivergedDisks(statusNode)) return true;
         var waits = StatusBuilder.ReadWaits(new HostFacts(stack, statusNode.Date, MachineFacts.Simulated));
         var chosenRemedies = waits.Select(ChooseRemedy).OfType<Advice>().Distinct().ToList();
@@ -79,13 +100,32 @@ internal sealed class SimAdministrator(World world, IScenarioHost host, Action<V
     {
         var divergedNodes = DivergenceAdviceReader.FindStoresToDrop(world, statusNode) - _nodesWithReplacedDisk;
         if (divergedNodes.IsEmpty) return false;
-        _nodesWithReplacedDisk |= divergedNodes;
-        _rounds++;
-        var names = Cluster.NamesOf(divergedNodes);
-        host.Report("remedy", statusNode.Id, $"advises an empty data directory for {names}, and an operator follows");
-        world.Truth.OnFaultChanged();
-        RunVerb(new DiskFault(NodeSelector.Of(divergedNodes), DiskFaultKind.Replaced, SpanDistribution.Zero));
+        ReplaceDisks(divergedNodes, adviser: statusNode.Id);
         return true;
+    }
+
+    /// <summary>
+    /// Replaces the disk of a node whose daemon has refused to start with a damaged store. Its peers cannot know of the
+    /// damage, so their status only advises the start. The daemon's error message then names this remedy (scenario
+    /// `a-node-that-refuses-its-damaged-store-returns-with-an-empty-one`).
+    /// </summary>
+    private bool TryReplaceDamagedDisks()
+    {
+        var damagedNodes = (_startedNodes - _nodesWithReplacedDisk)
+            .Where(node => host.Facts.HasPower(node) && !host.Facts.IsUp(node) && host.Injector.IsStoreDamaged(node));
+        if (damagedNodes.IsEmpty) return false;
+        ReplaceDisks(NodeSet.Of(damagedNodes.Lowest), adviser: damagedNodes.Lowest);
+        return true;
+    }
+
+    private void ReplaceDisks(NodeSet nodes, NodeId adviser)
+    {
+        _nodesWithReplacedDisk |= nodes;
+        _rounds++;
+        var names = Cluster.NamesOf(nodes);
+        host.Report("remedy", adviser, $"advises an empty data directory for {names}, and an operator follows");
+        world.Truth.OnFaultChanged();
+        RunVerb(new DiskFault(NodeSelector.Of(nodes), DiskFaultKind.Replaced, SpanDistribution.Zero));
     }
 
     /// <summary>
@@ -124,6 +164,7 @@ internal sealed class SimAdministrator(World world, IScenarioHost host, Action<V
         switch (advice.Kind)
         {
             case AdviceKind.Start:
+                _startedNodes += nodes.Lowest;
                 Restart.PowerOnOrStart(host, nodes.Lowest);
                 break;
             case AdviceKind.Fence:

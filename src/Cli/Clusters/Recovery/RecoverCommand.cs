@@ -85,6 +85,12 @@ internal static class RecoverCommand
         output.WriteLine($"survivors: {FormatNames(plan.Survivors)}");
         output.WriteLine($"lost, and taken for off: {FormatNames(plan.Lost)}");
         if (!plan.Voteless.IsEmpty) output.WriteLine($"lose their votes: {FormatNames(plan.Voteless)}");
+        var newcomers = plan.Voteless - plan.Lost;
+        if (!newcomers.IsEmpty)
+            output.WriteLine(
+                $"The data directory of {FormatNames(newcomers)} is new or was rolled back. A node with a rolled-back "
+                + "one will stand down, and with wait-for-all the survivors will wait for it: stop it, move that "
+                + "directory away and start it again.");
         output.WriteLine(
             $"The survivors may lack what was committed without them: the configuration after change {revision}, "
             + "operators' commands, attributes, tickets and applications' state. A replica that they promote may lack "
