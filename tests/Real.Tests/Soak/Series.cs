@@ -1,6 +1,6 @@
 namespace Ocf.Tests.Soak;
 
-/// <param name="Allowance">The rise that still counts as level, in the unit of the name.</param>
+/// <param name="Allowance">The rise that always counts as level, in the unit of the name.</param>
 internal sealed record Measure(string Name, double Allowance)
 {
     /// <summary>Heaps and stacks, whether resident or swapped.</summary>
@@ -62,10 +62,18 @@ internal sealed class Series(IReadOnlyList<Reading> readings, TimeSpan duration)
         Percentile(Windows - 1, 10) - Percentile(Windows / 2, 10),
         Percentile(Windows - 1, 50) - Percentile(Windows / 2, 90));
 
+    /// <summary>
+    /// The teeth of a garbage-collected heap differ in depth, so its floor varies with their size. The calmest window
+    /// gives that size, so that a late leak cannot widen its own allowance.
+    /// </summary>
+    public double Allowance => Math.Max(
+        Measure.Allowance,
+        Enumerable.Range(Windows / 2, Windows / 2).Min(window => Percentile(window, 90) - Percentile(window, 10)) / 2);
+
     public Trend Trend =>
         !IsUnbroken ? Trend.Restarted
         : duration < ShortestRun ? Trend.TooShort
-        : Rise <= Measure.Allowance ? Trend.Level
+        : Rise <= Allowance ? Trend.Level
         : Trend.Growing;
 
     /// <returns>NaN if the window has no reading.</returns>

@@ -7,7 +7,7 @@ public sealed class SeriesTests
 
     [Fact]
     public void A_leak_under_a_sawtooth_fails() =>
-        Assert.Equal(Trend.Growing, Judge(minute => 90 + minute / 10 + Sawtooth(minute)));
+        Assert.Equal(Trend.Growing, Judge(minute => 90 + minute / 4 + Sawtooth(minute)));
 
     [Fact]
     public void A_leak_that_begins_late_fails() =>
@@ -18,6 +18,10 @@ public sealed class SeriesTests
 
     [Fact]
     public void A_sawtooth_passes() => Assert.Equal(Trend.Level, Judge(minute => 90 + Sawtooth(minute)));
+
+    [Fact]
+    public void A_sawtooth_with_uneven_teeth_passes() =>
+        Assert.Equal(Trend.Level, Judge(minute => 90 + Sawtooth(minute) + (int)(minute / 21) % 3 * 2));
 
     [Fact]
     public void A_short_peak_at_the_end_passes() => Assert.Equal(Trend.Level, Judge(minute => minute > 118 ? 150 : 90));

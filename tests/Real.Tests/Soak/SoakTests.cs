@@ -89,7 +89,7 @@ public sealed class SoakTests(ITestOutputHelper output)
         double[] figures =
         [
             series.First, .. Enumerable.Range(0, Series.Windows).Select(window => series.Percentile(window, 50)),
-            series.Peak, series.IsUnbroken ? series.Rise : double.NaN, series.Measure.Allowance,
+            series.Peak, series.IsUnbroken ? series.Rise : double.NaN, series.Allowance,
         ];
         var cells = figures
             .Select(each => double.IsNaN(each) ? "" : each.ToString("0.#", CultureInfo.InvariantCulture));
