@@ -91,11 +91,6 @@ internal sealed class ClusterFileDoctor(string path, YamlMapping file, ClusterCo
                     FindKeyPlace(FindResourceYaml(resource.Id), "agent"), found.Kind, found.Problem, found.Remedy);
         }
 
-        foreach (var resource in cluster.Resources.Where(each => each.IsPromotable && AgentNeeds.LacksDemote(each)))
-            yield return Warning(
-                FindKeyPlace(FindResourceYaml(resource.Id), "agent"), "stop-without-demote", AgentNeeds.DemoteReason,
-                "write 'on-fail: {monitor: demote}'");
-
         foreach (var finding in CheckServiceTimeouts(agents)) yield return finding;
         using var devices = new FenceBench(cluster, folder: null);
         foreach (var device in cluster.Fencing)

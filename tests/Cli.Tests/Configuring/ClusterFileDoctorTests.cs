@@ -52,15 +52,13 @@ public sealed class ClusterFileDoctorTests
         Assert.Contains(remedy, string.Concat(findings.Select(each => each.Cure)));
     }
 
-    [Theory]
-    [InlineData("", "10")]
-    [InlineData(", on-fail: {monitor: demote}", "")]
-    public void A_primary_of_paf_must_be_demoted_when_it_fails(string setting, string lines)
+    [Fact]
+    public void A_primary_of_paf_needs_no_policy_for_its_failure()
     {
         var text = File.Replace("systemd:nginx", "ocf:absent:pgsqlms")
-            .Replace("monitor: 0s", "clone: {promotable: true}" + setting);
-        var findings = ClusterFileDoctor.Examine("cluster.yaml", text).Where(it => it.Kind == "stop-without-demote");
-        Assert.Equal(lines, string.Join(' ', findings.Select(each => each.Line)));
+            .Replace("monitor: 0s", "clone: {promotable: true}");
+        var findings = ClusterFileDoctor.Examine("cluster.yaml", text);
+        Assert.DoesNotContain(findings, each => each.Kind == "stop-without-demote");
     }
 
     [Theory]

@@ -26,7 +26,6 @@ resource() {
     agent: "ocf:heartbeat:pgsqlms"
     params: {bindir: $bin, pgdata: /run/node/database}
     clone: {promotable: true, notify: true}
-    on-fail: {monitor: demote}
     monitor: 15s
 END
 }

@@ -123,7 +123,6 @@ internal sealed record DoctorHarm(string Kind, string Cluster, string Advice, st
         ("missing-parameter", "A simulated agent reads no parameter. A live claim shows it with a real agent."),
         ("unknown-parameter", "A simulated agent reads no parameter. A live claim shows it with a real agent."),
         ("missing-notify", "A simulated agent finds its primary without notifications."),
-        ("stop-without-demote", "The simulator has no model of the state in which pgsqlms refuses to stop."),
         ("asynchronous-replication", "No condition names a lost write. HazardTests shows it by the invariant S14."),
         ("missing-agent", "It is about the files of this machine."),
         ("missing-device", "It is about the files of this machine."),
