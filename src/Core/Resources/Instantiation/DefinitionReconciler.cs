@@ -78,7 +78,7 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
     public void OnStopOrphan(StopOrphan request, Effects effects)
     {
         if (resources.FindOrphan(request.Resource) is not { IsLeftRunning: false } orphan) return;
-        // Also wait while an agent changes the orphan's successor, because the two may be the same instance. The
+        // Also wait while an agent changes what may be the orphan's instance under another id. The
         // coordinator repeats its request.
         if (request.Action != StopOrphan.GetNextAction(orphan.State) || resources.IsAliasChanging(orphan)) return;
         if (request.Action == AgentAction.Monitor) calls.ProbeAgain(orphan, effects);

@@ -105,15 +105,23 @@ internal abstract class LocalResourceRegistry
         FindReplacedOrphan(resource) is { State: not (ResourceState.StopFailed or ResourceState.Unknown) };
 
     /// <summary>
-    /// Whether an agent is changing the resource's alias: its successor, or the orphan that it has replaced. Both may
-    /// be the same instance, such as one mount. Of two concurrent unmounts one fails, and the node would be fenced. So
-    /// the caller drops an action for the resource meanwhile, and the coordinator repeats the action.
+    /// Whether an agent is changing what may be the same instance under another id, such as one mount. Of two
+    /// concurrent unmounts one fails, and the node would be fenced. So the caller drops an action for the resource
+    /// meanwhile, and the coordinator repeats the action.
     /// </summary>
-    public bool IsAliasChanging(LocalResource resource)
-    {
-        var alias = resource.Successor ?? FindReplacedOrphan(resource);
-        return alias is not null && alias.State.IsChanging();
-    }
+    public bool IsAliasChanging(LocalResource resource) => resource.IsOrphan
+        ? Array.Exists(All, each => each.State.IsChanging() && MayHaveReplaced(each, orphan: resource))
+        : Orphans.Any(orphan => orphan.State.IsChanging() && MayHaveReplaced(resource, orphan));
+
+    /// <summary>
+    /// Whether the resource may have taken the orphan's place. A replacement with other parameters and no dependents
+    /// is not linked as a successor. So any resource counts that was added since with the same agent, until it has been
+    /// seen stopped.
+    /// </summary>
+    private static bool MayHaveReplaced(LocalResource resource, LocalResource orphan) =>
+        orphan.Successor == resource
+        || (resource is { IsOrphan: false, IsNewSinceOrphans: true, MayBeAlias: true }
+            && resource.AppliedDefinition.HasSameAgent(orphan.AppliedDefinition));
 
     /// <summary>
     /// Returns the state to report. A renamed, unmanaged resource counts as running while its previous instance exists,

@@ -37,6 +37,26 @@ public sealed class ExecutorChangeTests
         Assert.Equal("r1", bench.Call().Definition.Id);
     }
 
+    /// <summary>Both may be one instance, so one of two concurrent stops could fail and get the node fenced.</summary>
+    [Fact]
+    public void A_new_resource_is_not_stopped_while_an_orphan_with_its_agent_is()
+    {
+        var bench = ExecutorBench.Running(Only(0));
+        Change(bench, Only(1, resource => resource with { Parameters = [new("options", "sync")] }));
+        var calls = bench.Calls();
+        var orphanStop = Assert.Single(calls, call => call.Action == AgentAction.Stop);
+        bench.Exit(Assert.Single(calls, call => call.Action == AgentAction.Monitor), 0);
+        var stop = new RunAction(ReportInNextView(bench).View, 1, "r1", AgentAction.Stop);
+
+        bench.Deliver(ExecutorBench.Coordinator, stop);
+        Assert.Empty(bench.Calls());
+
+        bench.Exit(orphanStop, 0);
+        bench.Exit(bench.Call(), 0);
+        bench.Deliver(ExecutorBench.Coordinator, stop with { ActionId = 2 });
+        Assert.Equal(AgentAction.Stop, bench.Call().Action);
+    }
+
     /// <summary>A probe beside the start could find nothing, and another node would start the resource too.</summary>
     [Fact]
     public void A_resource_that_is_deleted_and_created_again_is_probed_only_after_its_start_has_ended()
