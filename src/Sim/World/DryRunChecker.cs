@@ -125,7 +125,8 @@ internal sealed class DryRunChecker(World world) : IChecker
     public void OnStop(int resource, NodeId node)
     {
         ConcludeIfResultPersisted();
-        if (_comparison is { } comparison && comparison.Predicted.IsUntouched(resource, node))
+        if (_comparison is { } comparison && comparison.Predicted.IsUntouched(resource, node)
+            && !comparison.Predicted.ExcusesStop(resource))
             Conclude(comparison,
                 $"{world.Configuration.Resources[resource].Id} stops on {world.Configuration.NameOf(node)}");
     }

@@ -22,6 +22,9 @@ internal sealed class PredictedState
     // The indices of the databases whose primary the dry run has declared unknown.
     private readonly List<int> _electingDatabases = [];
 
+    // The indices of the resources that a constraint ties to those databases. They may stop for another winner.
+    private readonly HashSet<int> _tiedToElection = [];
+
     /// <summary>
     /// Some steps are delayed until <c>shutdown-lock-limit</c> has passed. This is the state after those steps too, or
     /// null if there are none.
@@ -75,6 +78,10 @@ internal sealed class PredictedState
     /// <summary>Whether the resource is predicted to keep running on the node, without any stop.</summary>
     public bool IsUntouched(int resource, NodeId node) => (_delayedState ?? this)._untouched[resource].Contains(node);
 
+    /// <summary>Excuses a stop that was not predicted, if the resource depends on an open election.</summary>
+    public bool ExcusesStop(int resource) =>
+        _tiedToElection.Contains(resource) && OpenElectionExemption.Excuses(_world.Exemptions);
+
     /// <summary>
     /// Describes how the actual state differs from the prediction. Returns null if it matches the state either before
     /// or after the delayed steps.
@@ -96,7 +103,8 @@ internal sealed class PredictedState
                 return $"{cluster.NameOf(node)} has {(_losesQuorum ? "kept" : "lost")} its quorum";
 
         // The places of the other resources were predicted for the likely winner, and mean nothing if another has won.
-        var hasOtherWinner = _electingDatabases.Exists(HasOtherPrimary);
+        var hasOtherWinner =
+            _electingDatabases.Exists(HasOtherPrimary) && OpenElectionExemption.Excuses(_world.Exemptions);
         foreach (var (id, index) in cluster.Resources.Select(each => (each.Id, each.Index)))
         {
             if (hasOtherWinner && !_electingDatabases.Contains(index)) continue;
@@ -114,10 +122,7 @@ internal sealed class PredictedState
     private bool HasOtherPrimary(int database) =>
         _world.Truth.Promotion(database).PresentOn is { Count: 1 } primary && primary != _promoted[database];
 
-    /// <summary>
-    /// Notes the databases that the steps promote. A resource that a constraint ties to one of them may have to stop
-    /// for another winner, so it no longer counts as untouched.
-    /// </summary>
+    /// <summary>Notes the databases that the steps promote, and the resources that are tied to them.</summary>
     private void RecordElections(IEnumerable<PreviewStep> steps)
     {
         var cluster = _world.Configuration;
@@ -128,7 +133,7 @@ internal sealed class PredictedState
             _electingDatabases.Add(database.Index);
             var tiedGroups = RelatedGroups.Find(cluster.Groups[cluster.FindGroupWith(database.Id)], cluster);
             foreach (var tied in tiedGroups.SelectMany(group => group.Members).Where(each => each != database))
-                _untouched[tied.Index] = NodeSet.Empty;
+                _tiedToElection.Add(tied.Index);
         }
     }
 

@@ -131,6 +131,7 @@ internal static class ExemptionRuns
             "{at: 0s, disk: {node: n3, how: full}}, {at: 0s, restart: n3}"),
         ["starved-alone"] = "a-starved-node-that-serves-alone-is-reset-until-it-recovers",
         ["failed-stop/storage"] = "a-node-whose-stop-hangs-gets-its-storage-after-a-repair",
+        ["open-election"] = "a-dry-run-does-not-know-the-winner-of-an-election",
         ["quorum-ignored"] = Text(Reckless, "{at: 0s, power-off: [n1, n2]}, " + Later),
         ["unfenced-pair"] = Text($"nodes: [n1, n2], quorum: {{two-node: true}}, {Unfenced}",
             "{at: 5s, for: 20s, partition: halves}",
