@@ -74,7 +74,11 @@ internal sealed record TryFile(long Id, string Text) : ConfigurationCall(Id);
 /// <param name="Error">Why the machine could not run the file; empty if it could.</param>
 /// <param name="Doubt">A warning about what the machine would lack, such as one of its networks; else empty.</param>
 /// <param name="Key">A digest of the key in <c>key-file</c>.</param>
-internal sealed record FileTried(long Id, string Error = "", string Doubt = "", ulong Key = 0) : Reply(Id);
+internal sealed record FileTried(long Id, string Error = "", string Doubt = "", ulong Key = 0) : Reply(Id)
+{
+    /// <summary>Whether the node already uses the key in <c>key-file</c>, under this or another file name.</summary>
+    public bool IsKeyInUse { get; init; }
+}
 
 /// <summary>Prepares to run a revision: loads its keys, and tests whether its network addresses can be used.</summary>
 /// <param name="IsLive">

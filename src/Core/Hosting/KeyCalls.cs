@@ -53,7 +53,8 @@ internal sealed record ReadRetiredKey(long Id, string File) : ConfigurationCall(
 
 /// <summary>The reply to <see cref="ReadRetiredKey"/>.</summary>
 /// <param name="Key">Empty if the machine lacks the file, or still uses that key.</param>
-internal sealed record RetiredKeyRead(long Id, Payload Key) : Reply(Id);
+/// <param name="Digest">The key's digest, as in <see cref="FileTried.Key"/>; zero if <c>Key</c> is empty.</param>
+internal sealed record RetiredKeyRead(long Id, Payload Key = default, ulong Digest = 0) : Reply(Id);
 
 /// <summary>Asks the environment to generate a new cluster key, and to encrypt it for each receiver.</summary>
 /// <param name="Present">

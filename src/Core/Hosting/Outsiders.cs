@@ -32,7 +32,7 @@ internal sealed record ReachOutsiders(long Id, IReadOnlyList<NodeContact> Nodes)
 }
 
 /// <summary>
-/// The last cluster key that a removed node had. The cluster keeps it after a rotation, because the members could
+/// A cluster key that a removed node may have. The cluster keeps it after a rotation, because the members could
 /// otherwise neither report the removal to that node nor notice that the node is still active.
 /// </summary>
 internal sealed record RemovedNodeKey(NodeId Node, Payload Key);

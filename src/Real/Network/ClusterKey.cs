@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using System.Security.Cryptography;
 using System.Text;
 
@@ -33,6 +34,9 @@ public sealed record ClusterKey
     /// The unencrypted id of the cluster in packets, which distinguishes those of another cluster from forged ones.
     /// </summary>
     internal byte[] Id { get; }
+
+    /// <summary>Identifies the key without revealing it.</summary>
+    internal ulong Digest => BinaryPrimitives.ReadUInt64BigEndian(Derive("trial", context: [], sizeof(ulong)));
 
     public static ClusterKey FromSecret(ReadOnlySpan<byte> secret, string cluster)
     {

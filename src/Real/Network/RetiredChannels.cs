@@ -15,21 +15,22 @@ namespace Ocf.Real;
 internal sealed class RetiredChannels(NodeId self, SecureChannel memberChannel, SecureChannel.Transmit transmit)
     : IDisposable
 {
-    private readonly Dictionary<NodeId, SecureChannel> _channels = [];
+    // A node has one channel for each key that it may have.
+    private readonly List<(NodeId Node, SecureChannel Channel)> _channels = [];
 
-    /// <summary>Sets the removed nodes and their keys. A node whose key is unchanged keeps its session.</summary>
-    public void Replace(IReadOnlyDictionary<NodeId, ClusterKey> keys)
+    /// <summary>Sets the removed nodes and their keys. A channel whose key remains keeps its session.</summary>
+    public void Replace(IReadOnlyList<(NodeId Node, ClusterKey Key)> keys)
     {
         foreach (var (node, channel) in _channels.ToArray())
         {
-            if (keys.TryGetValue(node, out var key) && channel.SharesKeyWith(key)) continue;
-            _channels.Remove(node);
+            if (keys.Any(each => each.Node == node && channel.SharesKeyWith(each.Key))) continue;
+            _channels.Remove((node, channel));
             channel.Dispose();
         }
 
         foreach (var (node, key) in keys)
-            if (!_channels.ContainsKey(node))
-                _channels[node] = new SecureChannel(self, NodeSet.Of(node), key, transmit);
+            if (!_channels.Exists(each => each.Node == node && each.Channel.SharesKeyWith(key)))
+                _channels.Add((node, new SecureChannel(self, NodeSet.Of(node), key, transmit)));
     }
 
     /// <summary>
@@ -51,13 +52,14 @@ internal sealed class RetiredChannels(NodeId self, SecureChannel memberChannel, 
     /// </summary>
     public void Send(NodeId to, Message message, ReadOnlySpan<byte> encoded)
     {
-        if (RetiredKeyMessageFilter.MaySend(message) && _channels.TryGetValue(to, out var channel)
-            && channel.HasSession(to))
-            channel.Send(to, encoded);
+        if (!RetiredKeyMessageFilter.MaySend(message)) return;
+        foreach (var (node, channel) in _channels)
+            if (node == to && channel.HasSession(to))
+                channel.Send(to, encoded);
     }
 
     public void Dispose()
     {
-        foreach (var channel in _channels.Values) channel.Dispose();
+        foreach (var (_, channel) in _channels) channel.Dispose();
     }
 }

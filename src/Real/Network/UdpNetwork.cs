@@ -231,7 +231,7 @@ internal sealed class UdpNetwork : INetwork, IBatchingPort, IDisposable
     /// <param name="acceptsStrangers">See <see cref="ReachOutsiders.AcceptsStrangers"/>.</param>
     /// <param name="retiredKeys">See <see cref="ReachOutsiders.Keys"/>.</param>
     internal void SetOutsiders(
-        long version, bool acceptsStrangers, IReadOnlyDictionary<NodeId, ClusterKey> retiredKeys,
+        long version, bool acceptsStrangers, IReadOnlyList<(NodeId Node, ClusterKey Key)> retiredKeys,
         IReadOnlyList<OutsiderAddress> outsiders)
     {
         lock (_gate)

@@ -342,12 +342,12 @@ internal sealed class ClusterFilePort(
     }
 
     /// <summary>Imports the retired keys: old cluster keys that removed nodes may still use.</summary>
-    private Dictionary<NodeId, ClusterKey> RetiredKeysOf(ReachOutsiders call)
+    private List<(NodeId Node, ClusterKey Key)> RetiredKeysOf(ReachOutsiders call)
     {
-        Dictionary<NodeId, ClusterKey> keys = [];
+        List<(NodeId, ClusterKey)> keys = [];
         foreach (var (removed, exported) in call.Keys)
             if (ClusterKey.Import(exported.Bytes.Span, _installed.Name) is { } key)
-                keys[removed] = key;
+                keys.Add((removed, key));
         return keys;
     }
 
@@ -358,7 +358,9 @@ internal sealed class ClusterFilePort(
     private RetiredKeyRead LoadRetiredKey(ReadRetiredKey call)
     {
         var key = _keys.Load(call.File);
-        return new RetiredKeyRead(call.Id, node.Network.SharesKeyWith(key) ? default : new Payload(key.Export()));
+        return node.Network.SharesKeyWith(key)
+            ? new RetiredKeyRead(call.Id)
+            : new RetiredKeyRead(call.Id, new Payload(key.Export()), key.Digest);
     }
 
     private Task<bool> IsActiveAsync(Resource resource) => node.AskAsync(stack =>
@@ -554,7 +556,7 @@ internal sealed class ClusterFilePort(
             TryFile => new FileTried(call.Id, why),
             KeepEvidence => new EvidenceKept(call.Id, why),
             EditFile => new FileEdited(call.Id, Content: default, why),
-            ReadRetiredKey => new RetiredKeyRead(call.Id, Key: default),
+            ReadRetiredKey => new RetiredKeyRead(call.Id),
             MakeKey => new KeyMade(call.Id, File: "", Envelopes: [], why),
             KeyCall => new KeyReply(call.Id, new KeyResult(why, Arbiters: [])),
             PrepareRevision => new RevisionPrepared(call.Id, why),

@@ -1,4 +1,3 @@
-using System.Buffers.Binary;
 using Ocf.Configuration;
 using Ocf.Hosting;
 
@@ -25,9 +24,9 @@ internal sealed class MachineCheck(RealNode node, HostNames hosts)
         var absentAddresses = addedEndPoints.Select(each => AddressWait.WhyAbsent(each)).OfType<string>();
         var unresolvedNames = newNames.Intersect(hosts.UnresolvedNames(next)).Select(HostNames.DescribeUnresolved);
         var warnings = absentAddresses.Concat(unresolvedNames);
-
-        // The digest identifies the key without revealing it.
-        var digest = BinaryPrimitives.ReadUInt64BigEndian(key.Derive("trial", context: [], sizeof(ulong)));
-        return new FileTried(id, Error: "", string.Join("; ", warnings), digest);
+        return new FileTried(id, Error: "", string.Join("; ", warnings), key.Digest)
+        {
+            IsKeyInUse = node.Network.SharesKeyWith(key with { Former = null }),
+        };
     }
 }

@@ -2,6 +2,7 @@ using Ocf.Changes;
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Scenarios;
 
 namespace Ocf.Sim;
 
@@ -43,7 +44,9 @@ internal sealed class SimKeys(World world, SimNode node)
     /// Reads a key file that the machine has but no longer uses. For any other file the content is empty.
     /// </summary>
     public RetiredKeyRead ReadRetiredKeyFile(ReadRetiredKey call) =>
-        new(call.Id, Has(call.File) && !InUse.Contains(call.File) ? ContentOf(call.File) : default);
+        Has(call.File) && !InUse.Contains(call.File)
+            ? new(call.Id, ContentOf(call.File), StableHash.Of(call.File))
+            : new(call.Id);
 
     /// <summary>An operator puts these keys on the machine, with a cluster file that names them.</summary>
     public void InstallKeys(IReadOnlyList<string> keys)

@@ -21,7 +21,7 @@ public sealed class RetiredChannelsTests : IDisposable
         _wire.Channels[0] = _wire.Open(0, Wire.Key(2));
         _retired = new RetiredChannels(
             Member, _wire.Channels[0], (to, _, frame) => _wire.Deliver(to.Index, frame.ToArray()));
-        _retired.Replace(new Dictionary<NodeId, ClusterKey> { [Removed] = Wire.Key() });
+        _retired.Replace([(Removed, Wire.Key(3)), (Removed, Wire.Key())]);
     }
 
     public void Dispose() => _retired.Dispose();

@@ -128,6 +128,46 @@ public sealed class NodeRemovalTests : ChangingCluster
         Assert.False(File.Exists(Folder.At("fenced")));
     }
 
+    /// <summary>With <paramref name="hasBothKeys"/>, the node was lost between the two changes of a rotation.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_node_that_missed_forced_rotations_is_told_of_its_removal(bool hasBothKeys)
+    {
+        var text = Text("a b c", "web") + "timing: {token: 2s}\n";
+        await StartAsync("a b c", text);
+        await LeaveAsync("c");
+        Nodes.Remove("c");
+        File.Copy(Folder.At("key"), Folder.At("old-of-c"));
+        ClusterKey.Create(Folder.At("new"));
+        File.Copy(Folder.At("new"), Folder.At("new-of-c"));
+        foreach (var option in (string[])["--force --key ../new", "--force"])
+            await Shell.ExpectAsync(0, "done: the key of a, b", $"cluster rotate-key {option} --socket {Socket}");
+        await RunAsync("node", "remove", "c");
+
+        var keys = hasBothKeys ? "../new-of-c\nformer-key-file: ../old-of-c" : "../old-of-c";
+        await StartNodeAsync("c", text.Replace("../key", keys));
+        await Polling.UntilAsync(() => Nodes["c"].ToString().Contains("the cluster has removed it"), "c is told", 60);
+    }
+
+    /// <summary>The node leaves for its removal, so its tombstone keeps no copy of the key.</summary>
+    [Fact]
+    public async Task A_key_that_a_removed_node_has_is_refused_until_that_node_is_wiped()
+    {
+        await StartAsync("a b c", Text("a b c", "web") + "timing: {token: 2s}\n");
+        File.Copy(Folder.At("key"), Folder.At("copy"));
+        await RunAsync("node", "remove", "c");
+        var rotation = $"cluster rotate-key --force --key ../copy --socket {Socket}";
+        const string refusal = "the removed node 'c' may have the key in ../copy; make a new key";
+        await Shell.ExpectAsync(113, refusal, rotation);
+
+        await RunAsync("cluster", "rotate-key");
+        await Shell.ExpectAsync(113, refusal, rotation);
+
+        await RunAsync("node", "remove", "--wiped", "c");
+        await Shell.ExpectAsync(0, "done: the key of a, b is ../copy", rotation);
+    }
+
     [Fact]
     public async Task A_rotation_that_waits_for_a_removal_ends_with_its_command()
     {

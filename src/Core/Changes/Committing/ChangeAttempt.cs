@@ -374,6 +374,9 @@ internal sealed class ChangeAttempt(
             .. _memberPreflightCheck?.Objections ?? [], .. _renameRules?.FindObjections() ?? [],
             .. _learnerCheck?.FindObjections(!request.IsProcedureStep) ?? [],
             .. context.Level >= FeatureLevel.Tombstones ? Tombstones.FindObjections(stages, file.Cluster) : [],
+            .. context.Level >= FeatureLevel.Tombstones
+                ? Tombstones.FindKeyObjections(stages, running, file, _memberPreflightCheck?.LocalResult)
+                : [],
         ];
         var (newestNumber, newestFile) = GetNewestValidRevision(running);
         if (newestFile?.Content != running.Content)
@@ -418,7 +421,7 @@ internal sealed class ChangeAttempt(
             // The preparatory commands are written before the revision itself.
             var number = Math.Max(context.Revision, history.GetHighestPossibleNumber(_historyStateRevision)) + 1;
             var preparations = _renameRules?.GetPreparatoryCommands(number)
-                .Concat(stages.GetPreparatoryCommands(file.Cluster, number));
+                .Concat(stages.GetPreparatoryCommands(file, number));
             _writer = new RevisionWriter(new AgreedText(number, file.Text), history, request.Author, preparations);
         }
 

@@ -39,6 +39,9 @@ internal sealed class MemberPreflightCheck(ChangeContext context, ParsedFile fil
 
     public IEnumerable<Objection> Objections => _queriedNodes.Select(FindObjection).OfType<Objection>();
 
+    /// <summary>The result on this machine; null until it has arrived.</summary>
+    public FileTried? LocalResult { get; private set; }
+
     private int PartCount => (file.Text.Length + TrialPart.MaxText - 1) / TrialPart.MaxText;
 
     /// <param name="timeout">The timeout of the request. At least half of it is left for the commit.</param>
@@ -59,6 +62,7 @@ internal sealed class MemberPreflightCheck(ChangeContext context, ParsedFile fil
         switch (input.Event)
         {
             case FileTried ownResult when ownResult.Id == _id:
+                LocalResult = ownResult;
                 RecordResult(
                     context.Self, new TrialResult(_view, _id, ownResult.Error, ownResult.Doubt, ownResult.Key));
                 break;

@@ -62,10 +62,16 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
         where !context.Configuration.AllNodes.Contains(each.Entry.Node.Id)
         select (each.Entry, each.Position);
 
+    /// <summary>The entries of all other nodes, each with its position in the log.</summary>
+    public IEnumerable<(StageEntry Entry, ulong Position)> Entries =>
+        _entries.Values.Select(each => (each.Entry, each.Position));
+
     /// <summary>
     /// The revision that last added this node; zero for a founder, or if the state does not record it.
     /// </summary>
     public ulong AddedInRevision { get; private set; }
+
+    private IReadOnlyList<string> KeyFilesInUse => follower.RunningFile?.KeyFiles ?? [];
 
     public StageEntry? FindEntry(NodeId node) => FindTrackedEntry(node)?.Entry;
 
@@ -98,21 +104,23 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
             Sponsor: context.Self,
             WasRemoved: wasRemoved,
             Revision: previous?.Revision ?? 0,
-            KeyFile: previous?.KeyFile ?? "",
-            Tombstone: previous?.Tombstone ?? TombstoneState.Open,
-            RetiredKey: previous?.RetiredKey ?? default);
+            Keys: previous?.Keys ?? [],
+            Tombstone: previous?.Tombstone ?? TombstoneState.Open);
         return StateCommand.Of(EntryCodec.CreateWriteAction(entry.Key, entry), CreateClearAttributesAction(entry));
     }
 
     /// <summary>
-    /// Returns the commands that write an unsettled entry for each node that the revision removes. There are none if
-    /// the protocol level has no stage entries.
+    /// Returns the commands that write an unsettled entry for each node that the revision removes, and that record the
+    /// keys of the nodes that miss a change of keys. There are none if the protocol level has no stage entries.
     /// </summary>
-    public IEnumerable<StateCommand> GetPreparatoryCommands(ClusterConfiguration next, ulong revision) =>
-        from node in context.Configuration.AllNodes - next.AllNodes
-        where context.Level >= FeatureLevel.Stages
-        let entry = CreateRemovalEntry(node, revision)
-        select StateCommand.Of(EntryCodec.CreateWriteAction(entry.Key, entry));
+    public IEnumerable<StateCommand> GetPreparatoryCommands(ParsedFile next, ulong revision)
+    {
+        if (context.Level < FeatureLevel.Stages) return [];
+        var removedNodes = context.Configuration.AllNodes - next.Cluster.AllNodes;
+        return removedNodes.Select(node => CreateRemovalEntry(node, revision))
+            .Concat(CreateEntriesOfNodesLeftBehind(next))
+            .Select(entry => StateCommand.Of(EntryCodec.CreateWriteAction(entry.Key, entry)));
+    }
 
     public void Step(in Input input, Effects effects)
     {
@@ -166,15 +174,31 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
         // The node knows of its removal if its newest incarnation has stored it.
         var storingIncarnation = _removalStoredByIncarnation[node.Index];
         var hasStoredRemoval = storingIncarnation > 0 && storingIncarnation == context.View?.LastLifeOf(node);
-        return new StageEntry(
+        var previous = FindTrackedEntry(node)?.Entry;
+        var entry = new StageEntry(
             NodeStage.Removed,
             NodeContact.FromConfiguration(node, context.Configuration.Nodes[node.Index]),
             Awaits: revision,
             Sponsor: context.Self,
-            Revision: FindTrackedEntry(node)?.Entry.Revision ?? 0,
-            KeyFile: follower.RunningFile?.KeyFiles.FirstOrDefault() ?? "",
+            WasRemoved: false,
+            Revision: previous?.Revision ?? 0,
+            Keys: previous?.Keys ?? [],
             Tombstone: hasStoredRemoval ? TombstoneState.Acknowledged : TombstoneState.Open);
+        return entry.WithKeysInUse(KeyFilesInUse);
     }
+
+    /// <summary>
+    /// If the file drops a key, returns entries that record the keys of the nodes that are away. Such a node may never
+    /// get the remaining key, and must still be told if it is removed later. A node that has already missed an earlier
+    /// rotation has neither key.
+    /// </summary>
+    private IEnumerable<StageEntry> CreateEntriesOfNodesLeftBehind(ParsedFile next) =>
+        from node in (context.Configuration.AllNodes & next.Cluster.AllNodes) - context.PresentNodes
+        where context.Level >= FeatureLevel.Tombstones && !KeyFilesInUse.All(next.KeyFiles.Contains)
+        let contact = NodeContact.FromConfiguration(node, context.Configuration.Nodes[node.Index])
+        let entry = FindEntry(node) ?? StageEntry.Create(NodeStage.Voter, contact)
+        where !entry.Keys.Any(key => key.IsRetired)
+        select entry.WithKeysInUse(KeyFilesInUse);
 
     private void OnTimer(Effects effects)
     {
@@ -232,8 +256,10 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
         RemovedNodeKey[] removedNodeKeys =
         [
             .. from each in _entries.Values
-               where !each.Entry.RetiredKey.Bytes.IsEmpty
-               select new RemovedNodeKey(each.Entry.Node.Id, each.Entry.RetiredKey),
+               where each.Entry.Stage != NodeStage.Voter
+               from key in each.Entry.Keys
+               where !key.Secret.Bytes.IsEmpty
+               select new RemovedNodeKey(each.Entry.Node.Id, key.Secret),
         ];
         if (!outsiders.SequenceEqual(_outsiders) || !removedNodeKeys.SequenceEqual(_removedNodeKeys))
         {
@@ -310,12 +336,12 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
         // A removal was committed if the configuration lacks the node, and an addition if it has the node.
         var isRemoval = entry.Stage == NodeStage.Removed;
         var isCommitted = isRemoval ? !isConfigured : isConfigured;
-        var settled = new StageEntry(stage, entry.Node, Revision: isCommitted ? entry.Awaits : entry.Revision);
-        if (stage == NodeStage.Removed)
-            settled = settled with
-            {
-                KeyFile = entry.KeyFile, Tombstone = entry.Tombstone, RetiredKey = entry.RetiredKey,
-            };
+        var settled = StageEntry.Create(stage, entry.Node) with
+        {
+            Revision = isCommitted ? entry.Awaits : entry.Revision,
+            Keys = entry.Keys,
+            Tombstone = stage == NodeStage.Removed ? entry.Tombstone : TombstoneState.Open,
+        };
         // A new node whose addition has failed leaves no entry behind.
         var isFailedAddition = stage == NodeStage.Removed && entry is { Stage: NodeStage.Learner, WasRemoved: false };
         var actions = new List<StateAction>

@@ -25,28 +25,59 @@ namespace Ocf.Changes;
 /// <param name="Sponsor">The member that tries to commit that revision.</param>
 /// <param name="WasRemoved">For a learner: it becomes a removed node again if the addition fails.</param>
 /// <param name="Revision">For a settled entry: the revision that added or removed the node.</param>
-/// <param name="KeyFile">For a removed node: the file of the last cluster key that it had.</param>
-/// <param name="RetiredKey">
-/// The content of that key. It is stored when a rotation replaces the key, so that members can still talk to the
-/// removed node, and is dropped once <c>Tombstone</c> is no longer <c>Open</c>.
+/// <param name="Keys">
+/// The cluster keys that the machine may have, oldest first. They are recorded for a removed node, and for a voter that
+/// was away when the cluster dropped a key.
 /// </param>
 [Wire, Since(FeatureLevel.Stages)]
 internal sealed partial record StageEntry(
     NodeStage Stage,
     NodeContact Node,
-    ulong Awaits = 0,
-    NodeId Sponsor = default,
-    bool WasRemoved = false,
-    [Since(FeatureLevel.Tombstones)] ulong Revision = 0,
-    [Since(FeatureLevel.Tombstones), Max(4096)] string KeyFile = "",
-    [Since(FeatureLevel.Tombstones)] TombstoneState Tombstone = TombstoneState.Open,
-    [Since(FeatureLevel.Tombstones), Max(256)] Payload RetiredKey = default)
+    ulong Awaits,
+    NodeId Sponsor,
+    bool WasRemoved,
+    [Since(FeatureLevel.Tombstones)] ulong Revision,
+    [Since(FeatureLevel.Tombstones), Max(StageEntry.MaxKeys)] IReadOnlyList<HeldKey> Keys,
+    [Since(FeatureLevel.Tombstones)] TombstoneState Tombstone = TombstoneState.Open)
 {
+    /// <summary>The two keys of the first rotation that the node has missed, and two that were in use later.</summary>
+    public const int MaxKeys = 4;
+
     public const string Prefix = ClusterEntry.Prefix + "stages/";
 
     public string Key => KeyOf(Node.Id);
 
     public static string KeyOf(NodeId node) => Prefix + node.Index.ToString(CultureInfo.InvariantCulture);
+
+    /// <summary>Creates a settled entry that records nothing but the stage.</summary>
+    public static StageEntry Create(NodeStage stage, NodeContact node) =>
+        new(stage, node, Awaits: 0, Sponsor: default, WasRemoved: false, Revision: 0, Keys: []);
+
+    /// <summary>Returns the entry with the oldest of its earlier keys, followed by those that are in use.</summary>
+    public StageEntry WithKeysInUse(IReadOnlyList<string> files)
+    {
+        var olderKeys = Keys.Where(key => !key.IsAmong(files)).Take(MaxKeys - files.Count);
+        return this with { Keys = [.. olderKeys, .. files.Reverse().Select(file => new HeldKey(file))] };
+    }
+}
+
+/// <summary>A cluster key that the machine of an absent or removed node may have.</summary>
+/// <param name="File">The file that had the key, in the form that the setting <c>key-file</c> has.</param>
+/// <param name="Digest">
+/// Identifies the key once the cluster has dropped ("retired") it, so that it is not put to use again. Zero until then.
+/// </param>
+/// <param name="Secret">
+/// The content of a retired key, with which the members can still talk to the node after its removal. Empty once the
+/// tombstone is no longer open.
+/// </param>
+[Wire, Since(FeatureLevel.Tombstones)]
+internal sealed partial record HeldKey(
+    [Max(4096)] string File, [Fixed64] ulong Digest = 0, [Max(256)] Payload Secret = default)
+{
+    public bool IsRetired => Digest != 0;
+
+    /// <summary>Whether one of the files has this key. A later key may reuse the file name of a retired one.</summary>
+    public bool IsAmong(IReadOnlyList<string> files) => !IsRetired && files.Contains(File);
 }
 
 /// <summary>What is known of the machine of a removed node.</summary>

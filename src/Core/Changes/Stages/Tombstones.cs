@@ -14,9 +14,10 @@ namespace Ocf.Changes;
 /// A tombstone is <c>Open</c> while the node may not know of its removal, <c>Acknowledged</c> once the node has stored
 /// the removal and runs nothing, and <c>Wiped</c> once an operator has confirmed that its key and data are deleted.
 /// <para>
-/// A tombstone names the file of the last cluster key that the node had. When a rotation replaces that key, an open
-/// tombstone gets a copy of it, the "retired key". Without the copy, the members could neither report the removal to
-/// the node nor notice that it is still active.
+/// A tombstone names the files of the cluster keys that the node may have. When a rotation replaces ("retires") such a
+/// key, the tombstone gets its digest, so that the cluster never returns to it. An open tombstone also gets a copy.
+/// Without the copy, the members could neither report the removal to the node nor notice that it is still active. The
+/// entry of a voter that has missed a rotation keeps its keys in the same way, because that node may be removed later.
 /// </para>
 /// </remarks>
 internal sealed class Tombstones(ChangeContext context, RevisionFollower revisionFollower, NodeStageTracker stages)
@@ -31,8 +32,8 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower revisio
         "if that is not the present {peer}, wipe it; then run 'ocf node remove --wiped {peer}'")
     { Level = HealthLevel.Ok, Form = FindingForm.OfCluster };
 
-    // By key file: the content of a replaced key as read on this machine; empty if it could not be read.
-    private readonly SortedList<string, Payload> _retiredKeys = new(StringComparer.Ordinal);
+    // By key file: a replaced key as read on this machine. It has no digest if it could not be read.
+    private readonly SortedList<string, HeldKey> _retiredKeys = new(StringComparer.Ordinal);
 
     // The read of a retired key that is in progress, or null.
     private ReadRetiredKey? _pendingKeyRead;
@@ -47,24 +48,22 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower revisio
     /// Whether this class needs the cluster file that is in force. The file lists the keys in use, and so tells whether
     /// a removed node still has one of them.
     /// </summary>
-    public bool NeedsClusterFile => UnwipedEntries.Any();
+    public bool NeedsClusterFile => UnwipedEntries.Any() || RecordedKeys.Any();
 
-    /// <summary>
-    /// A notice for each removed node that may have a key in use. If its tombstone names no key file, the node's key is
-    /// unknown, and so may be in use.
-    /// </summary>
+    /// <summary>A notice for each removed node that may have a key in use.</summary>
     public IEnumerable<Finding> Notices =>
         from entry in UnwipedEntries
-        where revisionFollower.RunningFile is { } running
-            && (entry.KeyFile == "" || running.KeyFiles.Contains(entry.KeyFile))
+        where revisionFollower.RunningFile is { } running && MayHaveKeyInUse(entry, running)
         let isNameInUseAgain = context.Configuration.FindNode(entry.Node.Name) is not null
         select (isNameInUseAgain ? SameNameMachineHasKeyFinding : RemovedNodeHasKeyFinding).About(entry.Node.Name);
 
     /// <summary>
-    /// Whether a rotation must not delete the old key yet, because this node still has to store it in a tombstone. The
+    /// Whether a rotation must not delete the old key yet, because this node still has to store it in an entry. The
     /// rotation does not wait for a key that this machine could not read.
     /// </summary>
-    public bool MustKeepOldKey => UnwipedEntries.Any(entry => LacksRetiredKey(entry) && !IsUnreadable(entry.KeyFile));
+    public bool MustKeepOldKey => RecordedKeys.Any(key => MustRetire(key) && !IsUnreadable(key.File));
+
+    private IEnumerable<HeldKey> RecordedKeys => stages.Entries.SelectMany(each => each.Entry.Keys);
 
     private IEnumerable<StageEntry> UnwipedEntries => context.Level < FeatureLevel.Tombstones
         ? []
@@ -82,6 +81,30 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower revisio
             $"'{next.NameOf(entry.Node.Id)}' would get the number {entry.Node.Id.Index} of the removed node "
             + $"'{entry.Node.Name}', which may not know of its removal; give it another number, or wipe that machine "
             + $"and run: ocf node remove --wiped {entry.Node.Name}");
+
+    /// <summary>
+    /// Returns an objection for each removed node that may have the key which a file introduces. That node could
+    /// otherwise pose as a member, although the rotation was meant to lock it out.
+    /// </summary>
+    /// <param name="trial">What this machine has found in the key file of <paramref name="next"/>.</param>
+    public static IEnumerable<Objection> FindKeyObjections(
+        NodeStageTracker stages, ParsedFile running, ParsedFile next, FileTried? trial)
+    {
+        if (trial is not { Error: "" } || next.KeyFiles is not [var file, ..]) return [];
+        if (running.KeyFiles.Contains(file)) return [];
+        return
+            from entry in stages.Tombstones.Select(each => each.Entry)
+            where entry.Tombstone != TombstoneState.Wiped
+            let isRetiredKey = entry.Keys.Any(key => key.IsRetired && key.Digest == trial.Key)
+            where isRetiredKey || (trial.IsKeyInUse && MayHaveKeyInUse(entry, running))
+            select new Objection(
+                $"the removed node '{entry.Node.Name}' may have the key in {file}; make a new key with 'ocf node "
+                + $"keygen', or wipe that machine and run: ocf node remove --wiped {entry.Node.Name}");
+    }
+
+    /// <summary>If the tombstone names no key, the node's key is unknown, and so may be in use.</summary>
+    private static bool MayHaveKeyInUse(StageEntry entry, ParsedFile running) =>
+        entry.Keys.Count == 0 || entry.Keys.Any(key => key.IsAmong(running.KeyFiles));
 
     public void Step(in Input input, Effects effects)
     {
@@ -114,13 +137,13 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower revisio
 
     private void OnRetiredKeyRead(string file, RetiredKeyRead read)
     {
-        _retiredKeys[file] = read.Key;
+        _retiredKeys[file] = new HeldKey(file, read.Digest, read.Key);
         _pendingKeyRead = null;
     }
 
     /// <summary>
-    /// Updates at most one tombstone. It may record that the node has stood down, store a retired key, or fill in the
-    /// key file of a node that an earlier release removed.
+    /// Updates at most one entry. It may record that a removed node has stood down, store a retired key, fill in the
+    /// keys of a node that an earlier release removed, or forget those of a voter that is back.
     /// </summary>
     public void Advance(Effects effects)
     {
@@ -129,61 +152,66 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower revisio
         _nodesToAcknowledge = NodeSet.Empty;
         // Forget a cached key if its file name is in use again, because the file now holds a later key.
         foreach (var file in revisionFollower.RunningFile?.KeyFiles ?? []) _retiredKeys.Remove(file);
-        foreach (var (entry, position) in stages.Tombstones)
+        foreach (var (entry, position) in stages.Entries)
         {
             var updated = ComputeUpdatedEntry(entry, stoodDownNodes, effects);
-            if (updated is null || updated == entry) continue;
+            if (updated == entry) continue;
             _isWriting = true;
             effects.Raise(context.RestrictToCurrentView(CreateReplaceCommand([(updated, position)]), this));
             return;
         }
     }
 
-    /// <summary>
-    /// Returns the entry with all changes that are due, if any. Returns null if the entry must be left alone.
-    /// </summary>
-    private StageEntry? ComputeUpdatedEntry(StageEntry entry, NodeSet stoodDownNodes, Effects effects)
+    /// <summary>Returns the entry with all changes that are due, if any.</summary>
+    private StageEntry ComputeUpdatedEntry(StageEntry entry, NodeSet stoodDownNodes, Effects effects)
     {
+        var node = entry.Node.Id;
+        // A voter that is present has a key that is in use, and will get the next one.
+        if (entry is { Stage: NodeStage.Voter, Keys.Count: > 0 } && context.PresentNodes.Contains(node))
+            return entry with { Keys = [] };
+
         // An entry is settled once its removal is known to be committed. Until then, Awaits holds the revision that the
-        // removal waits for. An unsettled entry is updated only if it lacks its retired key, because a key rotation may
-        // follow the removal before the entry is settled.
-        var isSettledAndUnwiped =
-            entry is { Stage: NodeStage.Removed, Awaits: 0, Tombstone: not TombstoneState.Wiped };
-        if (!isSettledAndUnwiped && !LacksRetiredKey(entry)) return null;
+        // removal waits for.
+        var isSettledAndUnwiped = entry is { Stage: NodeStage.Removed, Awaits: 0, Tombstone: not TombstoneState.Wiped }
+            && !context.Configuration.AllNodes.Contains(node);
+        if (isSettledAndUnwiped && stoodDownNodes.Contains(node))
+            entry = entry with { Tombstone = TombstoneState.Acknowledged };
 
-        // A node that runs nothing needs no further messages, so its tombstone no longer keeps the retired key.
-        var updated = isSettledAndUnwiped && stoodDownNodes.Contains(entry.Node.Id)
-            ? entry with { Tombstone = TombstoneState.Acknowledged, RetiredKey = default }
-            : entry;
-        if (LacksRetiredKey(updated))
-            updated = updated with { RetiredKey = GetOrStartReadingRetiredKey(entry.KeyFile, effects) };
+        // The tombstone of a node that an earlier release removed names no key, so assume the current ones.
+        if (isSettledAndUnwiped && entry.Keys.Count == 0 && revisionFollower.RunningFile is { } running)
+            entry = entry.WithKeysInUse(running.KeyFiles);
 
-        // The tombstone of a node that an earlier release removed names no key file, so assume the current one.
-        if (entry.KeyFile == "" && revisionFollower.RunningFile?.KeyFiles is [var currentKeyFile, ..])
-            updated = updated with { KeyFile = currentKeyFile };
-        return updated;
+        // The keys of an unsettled entry are retired too, because a rotation may follow a removal at once.
+        if (entry.Keys.Count == 0) return entry;
+        var keys = entry.Keys.Select(key => MustRetire(key) ? GetOrStartReadingRetiredKey(key, effects) : key);
+        // A node that runs nothing needs no further messages, so its tombstone keeps only the digests.
+        var keepsSecrets = entry.Tombstone == TombstoneState.Open;
+        return entry with { Keys = [.. keys.Select(key => keepsSecrets ? key : key with { Secret = default })] };
     }
 
-    /// <summary>Whether the removed node's key has been replaced, and its open tombstone has no copy yet.</summary>
-    private bool LacksRetiredKey(StageEntry entry)
+    /// <summary>
+    /// Whether the cluster has dropped the key, and its entry does not show that yet. A node with an outdated file
+    /// cannot tell, because it would take a key that it has yet to apply for a dropped one.
+    /// </summary>
+    private bool MustRetire(HeldKey key)
     {
-        if (entry is not { Stage: NodeStage.Removed, Tombstone: TombstoneState.Open, KeyFile: not "" }) return false;
-        var isKeyReplaced = revisionFollower.RunningFile is { } running && !running.KeyFiles.Contains(entry.KeyFile);
-        return isKeyReplaced && entry.RetiredKey.Bytes.IsEmpty;
+        var runsNewestRevision = revisionFollower.RunningRevision.Number == revisionFollower.NewestRevision;
+        return runsNewestRevision && !key.IsRetired
+            && revisionFollower.RunningFile is { } running && !running.KeyFiles.Contains(key.File);
     }
 
     /// <summary>Whether this machine has tried to read the retired key, and failed.</summary>
-    private bool IsUnreadable(string keyFile) => _retiredKeys.TryGetValue(keyFile, out var key) && key.Bytes.IsEmpty;
+    private bool IsUnreadable(string keyFile) => _retiredKeys.TryGetValue(keyFile, out var key) && !key.IsRetired;
 
-    /// <summary>Returns the cached content of a replaced key, or starts reading it unless a read is running.</summary>
-    /// <returns>Empty until the machine has read the key.</returns>
-    private Payload GetOrStartReadingRetiredKey(string file, Effects effects)
+    /// <summary>Returns the key with its digest and content, or starts reading it unless a read is running.</summary>
+    /// <returns>The unchanged key until the machine has read it.</returns>
+    private HeldKey GetOrStartReadingRetiredKey(HeldKey key, Effects effects)
     {
-        if (_retiredKeys.TryGetValue(file, out var key)) return key;
-        if (_pendingKeyRead is not null) return default;
-        _pendingKeyRead = new ReadRetiredKey(context.NextId(), file);
+        if (_retiredKeys.TryGetValue(key.File, out var retired)) return retired;
+        if (_pendingKeyRead is not null) return key;
+        _pendingKeyRead = new ReadRetiredKey(context.NextId(), key.File);
         effects.Ask(_pendingKeyRead);
-        return default;
+        return key;
     }
 
     /// <summary>
@@ -234,7 +262,7 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower revisio
 
         var wiped = Array.ConvertAll(
             notWiped,
-            each => (each.Entry with { Tombstone = TombstoneState.Wiped, RetiredKey = default }, each.Position));
+            each => (each.Entry with { Tombstone = TombstoneState.Wiped, Keys = [] }, each.Position));
         effects.Raise(context.RestrictToCurrentView(CreateReplaceCommand(wiped), request));
     }
 
