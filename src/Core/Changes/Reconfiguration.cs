@@ -32,6 +32,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
     private readonly HistorySelector _historySelector;
     private readonly BackupProvider _backups;
     private readonly KeyStepRelay _keyRelay;
+    private readonly RefusedKeyCleaner _keyCleaner;
     private readonly PreflightCheckResponder _preflightResponder;
 
     // Tracks the nodes that cannot apply a revision.
@@ -73,6 +74,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
         _historySelector = new HistorySelector(context);
         _backups = new BackupProvider(context);
         _keyRelay = new KeyStepRelay(context, _follower);
+        _keyCleaner = new RefusedKeyCleaner(context, _keyRelay);
         _preflightResponder = new PreflightCheckResponder(context);
         _lagTracker = new LaggingNodeTracker(context, _follower);
         _handover = new ConfigurationSplitHandover(context, _follower);
@@ -171,6 +173,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
         _keyRelay.Step(input, effects);
         _changeQueue.Step(input, effects);
         _procedureDriver.Step(input);
+        _keyCleaner.Step(input, _procedureDriver.LatestProcedure, effects);
         _procedureRequests.Step(input, effects);
         _cancellationRequests.Step(input, effects);
         // Tell the stage trackers which node the open procedure removes, before they handle the event.

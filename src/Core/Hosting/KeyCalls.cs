@@ -19,9 +19,14 @@ internal enum KeyAction
 /// <param name="Revision">The node must run this revision or a later one.</param>
 /// <param name="File">The key file, in the form that the setting <c>key-file</c> has.</param>
 /// <param name="Envelope">The key to store, encrypted to the node's <see cref="KeyResult.PublicKey"/>.</param>
+/// <param name="RefusedRotation">
+/// Unless zero, a deletion is of the keys that were generated for this rotation (<see cref="MakeKey.Rotation"/>), and
+/// of no others. The machine then stores none of those keys again.
+/// </param>
 [Wire, Since(FeatureLevel.KeyRotation)]
 internal sealed partial record KeyStep(
-    KeyAction Action, ulong Revision, [Max(4096)] string File = "", [Max(256)] Payload Envelope = default);
+    KeyAction Action, ulong Revision, [Max(4096)] string File = "", [Max(256)] Payload Envelope = default,
+    [Since(FeatureLevel.RefusedRotations)] ulong RefusedRotation = 0);
 
 /// <summary>What a machine reports after a <see cref="KeyStep"/>.</summary>
 /// <param name="Error">Empty if the step succeeded.</param>
@@ -61,8 +66,9 @@ internal sealed record RetiredKeyRead(long Id, Payload Key = default, ulong Dige
 /// The path of the key file that <c>Revision</c> of the cluster file uses. The new key file is placed beside it.
 /// </param>
 /// <param name="Receivers">The <see cref="KeyResult.PublicKey"/> of each node that is to get the key.</param>
-internal sealed record MakeKey(long Id, string Present, ulong Revision, IReadOnlyList<Payload> Receivers)
-    : ConfigurationCall(Id);
+/// <param name="Rotation">The number of the procedure, by which a machine can tell its key files from others.</param>
+internal sealed record MakeKey(
+    long Id, string Present, ulong Revision, ulong Rotation, IReadOnlyList<Payload> Receivers) : ConfigurationCall(Id);
 
 /// <summary>
 /// The reply to <see cref="MakeKey"/>: the name of the new key file, and the encrypted key for each receiver.

@@ -15,6 +15,9 @@ internal sealed class SimKeys(World world, SimNode node)
     private readonly List<string> _storedKeys = [.. InitialKeys];
     private int _createdKeyCount;
 
+    // The number of the last rotation whose keys were deleted because it was refused; zero for none.
+    private ulong _refusedRotation;
+
     public static IReadOnlyList<string> InitialKeys { get; } = ["cluster.key"];
 
     /// <summary>The keys that the machine's cluster file names.</summary>
@@ -26,6 +29,9 @@ internal sealed class SimKeys(World world, SimNode node)
     /// was made before the restart. MODEL: an envelope is simply the public key for which it was made.
     /// </summary>
     private Payload PublicKey => new(BitConverter.GetBytes(node.SimulatedIncarnation));
+
+    /// <summary>The key files on the machine that its cluster file does not name.</summary>
+    public IEnumerable<string> Unused => _storedKeys.Except(InUse);
 
     public bool Has(string key) => _storedKeys.Contains(key);
 
@@ -77,7 +83,7 @@ internal sealed class SimKeys(World world, SimNode node)
     public KeyMade CreateKey(MakeKey call)
     {
         _createdKeyCount++;
-        return new(call.Id, $"{call.Revision}.{node.Id.Index}.{_createdKeyCount}.key", call.Receivers);
+        return new(call.Id, $"{call.Revision}.{node.Id.Index}.{_createdKeyCount}.{call.Rotation}.key", call.Receivers);
     }
 
     /// <summary>
@@ -91,12 +97,23 @@ internal sealed class SimKeys(World world, SimNode node)
         // An envelope for another public key was made before this node restarted, so the node cannot open it.
         if (step.Action == KeyAction.Store && step.Envelope != PublicKey)
             return new KeyResult("it has restarted", Arbiters: []);
+        if (step.Action == KeyAction.Store && IsOfRefusedRotation(step.File))
+            return new KeyResult("the rotation was given up", Arbiters: []);
+
+        if (step.RefusedRotation != 0)
+        {
+            _refusedRotation = step.RefusedRotation;
+            _storedKeys.RemoveAll(key => IsOfRefusedRotation(key) && !InUse.Contains(key));
+        }
 
         if (step.Action == KeyAction.Store) _storedKeys.Add(step.File);
         if (step.Action == KeyAction.Delete && !InUse.Contains(step.File))
             _storedKeys.RemoveAll(key => key == step.File);
         return new KeyResult(Error: "", [.. KeyRotationRound.GetArbiterAddresses(node.Installation.File)], PublicKey);
     }
+
+    private bool IsOfRefusedRotation(string key) =>
+        _refusedRotation != 0 && key.EndsWith($".{_refusedRotation}.key", StringComparison.Ordinal);
 
     private static Payload ContentOf(string key) => new(System.Text.Encoding.UTF8.GetBytes(key));
 

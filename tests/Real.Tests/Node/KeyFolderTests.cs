@@ -37,5 +37,26 @@ public sealed class KeyFolderTests : IDisposable
         Assert.Equal(kept, Directory.GetFiles(_folder.At(".")).Select(Path.GetFileName).Order());
     }
 
+    [Fact]
+    public void A_refused_rotation_loses_its_own_keys_and_stores_none_later()
+    {
+        var keys = Open();
+        File.WriteAllText(_folder.At("old.key"), "old");
+        var receiver = keys.Run(new KeyStep(KeyAction.Inspect, 0), []).PublicKey;
+        var refused = CreateStoreStep(rotation: 7);
+        var next = CreateStoreStep(rotation: 8);
+        var deletion = new KeyStep(KeyAction.Delete, 3, RefusedRotation: 7);
+        foreach (var step in new[] { refused, next, deletion, next })
+            Assert.Equal("", keys.Run(step, ["old.key"]).Error);
+        Assert.Contains("given up", keys.Run(refused, []).Error);
+        Assert.Equal(["old.key", next.File], Directory.GetFiles(_folder.At(".")).Select(Path.GetFileName).Order());
+
+        KeyStep CreateStoreStep(ulong rotation)
+        {
+            var made = keys.GenerateKey(new MakeKey(1, "old.key", 3, rotation, [receiver]));
+            return new KeyStep(KeyAction.Store, 3, made.File, made.Envelopes[0]);
+        }
+    }
+
     private KeyFolder Open() => new(_folder.At("cluster.yaml"), "web");
 }

@@ -122,7 +122,7 @@ internal sealed class KeyRotationRound(
                 _keyGenerationCallId = Context.NextId();
                 // The new key is encrypted separately for each node, to the public key that the node has reported.
                 effects.Ask(new MakeKey(
-                    _keyGenerationCallId, Goal.OldKey, Context.Revision,
+                    _keyGenerationCallId, Goal.OldKey, Context.Revision, Procedure.Number,
                     [.. inspections.Select(each => each.PublicKey)]));
             }
             if (_generatedKey is null) return null;

@@ -100,6 +100,7 @@ internal enum ProcedureState
 /// <param name="IsCancelled">
 /// The driver must give the procedure up, unless its first revision is already committed.
 /// </param>
+/// <param name="Number">Counts the procedures of a generation from one; zero at earlier protocol levels.</param>
 [Wire, Since(FeatureLevel.Stages)]
 internal sealed partial record Procedure(
     ProcedureGoal Goal,
@@ -112,7 +113,8 @@ internal sealed partial record Procedure(
     ulong Revision,
     ProcedureState State,
     [Max(Procedure.MaxRemarks)] IReadOnlyList<Objection> Remarks,
-    [Since(FeatureLevel.Cancellations)] bool IsCancelled = false)
+    [Since(FeatureLevel.Cancellations)] bool IsCancelled = false,
+    [Since(FeatureLevel.RefusedRotations)] ulong Number = 0)
 {
     public const string Key = ClusterEntry.Prefix + "procedure";
     public const int MaxRemarks = 5;

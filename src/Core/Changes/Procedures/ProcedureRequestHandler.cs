@@ -141,7 +141,8 @@ internal sealed class ProcedureRequestHandler(ChangeContext context, ProcedureDr
             context.GenerationNumber,
             context.Revision,
             ProcedureState.Running,
-            Remarks: []);
+            Remarks: [],
+            Number: context.Level >= FeatureLevel.RefusedRotations ? (driver.LatestProcedure?.Number ?? 0) + 1 : 0);
     }
 
     /// <summary>Hands a procedure that has passed its check to the driver.</summary>
