@@ -17,6 +17,7 @@ internal sealed record AddNode(NodeConfiguration Node, int Number) : FileEdit
             new MappingBuilder().Add("address", addresses.Items is [var singleAddress] ? singleAddress : addresses)
                 .AddUnless(Node.Port == NodeConfiguration.DefaultPort, "port", $"{Node.Port}")
                 .AddUnless(Node.Zone == "", "zone", Node.Zone)
+                .AddUnless(Node.Votes == 1, "votes", $"{Node.Votes}")
                 .Add("number", $"{Number}");
         nodes = nodes.Put(Node.Name, entry.Mapping);
         file = file.Put("nodes", nodes);

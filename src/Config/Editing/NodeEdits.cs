@@ -6,8 +6,8 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Edits the text of a cluster file at the request of a running node: adds or removes a node, sets the key files, or
-/// preserves the modes that commands have set.
+/// Edits the text of a cluster file at the request of a running node: adds or removes a node, gives it its vote, sets
+/// the key files, or preserves the modes that commands have set.
 /// </summary>
 internal static class NodeEdits
 {
@@ -18,6 +18,7 @@ internal static class NodeEdits
         var edited = request switch
         {
             EditInNode add => new AddNode(ToNodeConfiguration(add), add.Node.Id.Index).Change(text, out fault),
+            EditInVote vote => new SetVotes([vote.Node], "1").Change(text, out fault),
             EditOutNode remove => new RemoveNode(remove.Node).Change(text, out fault),
             EditKeys keys => new SetKeyFiles(keys.Key, keys.PreviousKey).Change(text, out fault),
             KeepModes modes =>
@@ -31,6 +32,6 @@ internal static class NodeEdits
     private static NodeConfiguration ToNodeConfiguration(EditInNode add) =>
         new(add.Node.Name, Address: add.Node.Addresses is [var first, ..] ? first : "", Port: add.Node.Port)
         {
-            FurtherAddresses = [.. add.Node.Addresses.Skip(1)], Zone = add.Zone,
+            FurtherAddresses = [.. add.Node.Addresses.Skip(1)], Zone = add.Zone, Votes = add.HasVote ? 1 : 0,
         };
 }

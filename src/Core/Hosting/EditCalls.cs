@@ -9,7 +9,11 @@ namespace Ocf.Hosting;
 internal abstract record EditFile(long Id, Payload Content) : ConfigurationCall(Id);
 
 /// <summary>Adds a node to the file.</summary>
-internal sealed record EditInNode(long Id, Payload Content, NodeContact Node, string Zone) : EditFile(Id, Content);
+internal sealed record EditInNode(long Id, Payload Content, NodeContact Node, string Zone, bool HasVote)
+    : EditFile(Id, Content);
+
+/// <summary>Gives one vote to a node that was added without it.</summary>
+internal sealed record EditInVote(long Id, Payload Content, string Node) : EditFile(Id, Content);
 
 /// <summary>Removes a node from the file.</summary>
 internal sealed record EditOutNode(long Id, Payload Content, string Node) : EditFile(Id, Content);

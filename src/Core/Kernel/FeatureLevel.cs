@@ -115,6 +115,7 @@ internal static class FeatureLevel
     public const int Tombstones = 6; // A removed node keeps its number until it has stood down, or is wiped
     public const int Cancellations = 6; // `ocf cluster cancel`
     public const int RefusedRotations = 6; // A key rotation that is refused or cancelled deletes its new key
+    public const int DeferredVotes = 6; // A node that makes the votes even gets its vote once it has caught up
     public const int Strangers = 6; // A node without quorum fetches a revision from a node that its file lacks
     public const int IdleHolders = 6; // An arbiter says when the holder of a ticket cannot run its resources
 }

@@ -221,9 +221,9 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
     {
         var newestRecipe = world.FileRegistry.RecipeOf(world.Files[^1]);
         // Added holds the nodes that the previous change left out, and that 'ocf node add' has brought in since. A new
-        // change has its own list of nodes to leave out, so Added then starts empty.
-        var added = ReferenceEquals(change, newestRecipe.Change) ? newestRecipe.Added : NodeSet.Empty;
-        return newestRecipe with { Edited = edited, Change = change, Added = added };
+        // change has its own votes and its own list of nodes to leave out, so it drops what that command has set.
+        if (ReferenceEquals(change, newestRecipe.Change)) return newestRecipe with { Edited = edited };
+        return new FileRecipe(edited, change, newestRecipe.Keys, newestRecipe.Removed);
     }
 
     /// <summary>Commands those of the nodes that are healthy and have quorum to leave, once per incarnation.</summary>

@@ -33,6 +33,12 @@ internal sealed record FileRecipe(
     ClusterConfiguration Edited, ClusterChange Change, IReadOnlyList<string> Keys, NodeSet Removed = default,
     NodeSet Added = default)
 {
+    /// <summary>The nodes that a command has added without a vote, and that have not got it yet.</summary>
+    public NodeSet AwaitingVote { get; init; }
+
+    /// <summary>The nodes that have got such a vote. They have at least one, whatever the scenario says.</summary>
+    public NodeSet GivenVote { get; init; }
+
     /// <summary>
     /// Builds the configuration. Like the real commands, it sets or clears <c>two-node</c> to suit the number of nodes.
     /// </summary>
@@ -40,8 +46,8 @@ internal sealed record FileRecipe(
     {
         var change = Change with { Absent = (Change.Absent | Removed) - Added };
         var haveCommandsChangedMembers = (Removed | Added).Overlaps(Edited.MemberNodes);
-        if (!haveCommandsChangedMembers) return change.AppliedTo(Edited);
-        var withoutTwoNode = (change with { IsTwoNode = false }).AppliedTo(Edited);
+        if (!haveCommandsChangedMembers) return ApplyCommandedVotes(change.AppliedTo(Edited));
+        var withoutTwoNode = ApplyCommandedVotes((change with { IsTwoNode = false }).AppliedTo(Edited));
 
         // two-node needs two members with one vote each, no zones or other quorum rules, and shared fence devices.
         var isFencedPair =
@@ -51,18 +57,40 @@ internal sealed record FileRecipe(
             withoutTwoNode.MemberNodes.Where(node => withoutTwoNode.Nodes[node.Index] is not { Votes: 1, Zone: "" });
         var qualifiesForTwoNode =
             membersWithZoneOrOtherVotes.IsEmpty && withoutTwoNode.Fencing.All(device => device.IsShared);
-        return qualifiesForTwoNode ? (change with { IsTwoNode = true }).AppliedTo(Edited) : withoutTwoNode;
+        if (!qualifiesForTwoNode) return withoutTwoNode;
+        return ApplyCommandedVotes((change with { IsTwoNode = true }).AppliedTo(Edited));
     }
 
     /// <summary>
     /// Returns the recipe after a command has added the node. The node enters <see cref="Added"/> only if the change
     /// leaves it out; any other node is in the file once it is no longer in <see cref="Removed"/>.
     /// </summary>
-    public FileRecipe WithNode(NodeId node) =>
-        this with { Removed = Removed - node, Added = (Added + node) & Change.Absent };
+    public FileRecipe WithNode(NodeId node, bool hasVote = true) => this with
+    {
+        Removed = Removed - node,
+        Added = (Added + node) & Change.Absent,
+        AwaitingVote = hasVote ? AwaitingVote - node : AwaitingVote + node,
+    };
+
+    /// <summary>Returns the recipe after the node has got the vote that its addition had deferred.</summary>
+    public FileRecipe WithVote(NodeId node) =>
+        this with { AwaitingVote = AwaitingVote - node, GivenVote = GivenVote + node };
 
     /// <summary>Returns the recipe after a command has removed the node.</summary>
     public FileRecipe WithoutNode(NodeId node) => this with { Removed = Removed + node, Added = Added - node };
+
+    private ClusterConfiguration ApplyCommandedVotes(ClusterConfiguration cluster)
+    {
+        if ((AwaitingVote | GivenVote).IsEmpty) return cluster;
+        var nodes = cluster.Nodes.ToArray();
+        foreach (var node in (AwaitingVote | GivenVote) & cluster.MemberNodes)
+        {
+            var votes = AwaitingVote.Contains(node) ? 0 : Math.Max(1, nodes[node.Index].Votes);
+            nodes[node.Index] = nodes[node.Index] with { Votes = votes };
+        }
+
+        return cluster with { Nodes = nodes };
+    }
 }
 
 /// <summary>
@@ -103,14 +131,15 @@ internal sealed class SimFileRegistry(ClusterConfiguration initialCluster)
     /// </summary>
     public FileRecipe RecipeOf(ClusterConfiguration revision) => Find(revision.Agreed.Text)?.Recipe ?? _initialRecipe;
 
-    /// <summary>Carries out a node's edit of a file, which adds a node, removes one, or changes the keys.</summary>
+    /// <summary>Carries out a node's edit of a file, which changes its nodes, a vote or its keys.</summary>
     public FileEdited Edit(EditFile call)
     {
         if (Find(call.Content) is not { } file)
             return new FileEdited(call.Id, Content: default, "that is no cluster file");
         var recipe = call switch
         {
-            EditInNode add => file.Recipe.WithNode(add.Node.Id),
+            EditInNode add => file.Recipe.WithNode(add.Node.Id, add.HasVote),
+            EditInVote vote when file.Cluster.FindNode(vote.Node) is { } node => file.Recipe.WithVote(node),
             EditOutNode remove when file.Cluster.FindNode(remove.Node) is { } node => file.Recipe.WithoutNode(node),
             EditKeys keys =>
                 file.Recipe with { Keys = keys.PreviousKey == "" ? [keys.Key] : [keys.Key, keys.PreviousKey] },

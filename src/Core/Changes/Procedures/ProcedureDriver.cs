@@ -183,6 +183,7 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
     public void Advance(Instant now, Effects effects)
     {
         UpdateDrainingNodes(effects);
+        ReportOwnCatchUp(effects);
         if (LatestProcedure is not { IsOpen: true } procedure || !_context.IsStateCurrent || !IsDriverOf(procedure))
             return;
         if (_timerId == 0)
@@ -244,6 +245,14 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
         if (nodes == _drainingNodes) return;
         _drainingNodes = nodes;
         effects.Raise(new NodesDraining(nodes));
+    }
+
+    /// <summary>Reports that this node has caught up, if the open procedure has deferred its vote.</summary>
+    private void ReportOwnCatchUp(Effects effects)
+    {
+        if (LatestProcedure is not { IsOpen: true, DefersVote: true, HasCaughtUp: false } procedure) return;
+        if (procedure.Goal.Node?.Id == _context.Self && _context.IsStateCurrent && !IsStoring)
+            Store(procedure with { HasCaughtUp = true }, effects);
     }
 
     private void OnEntriesChanged(ClusterEntriesChanged changed)

@@ -101,6 +101,8 @@ internal enum ProcedureState
 /// The driver must give the procedure up, unless its first revision is already committed.
 /// </param>
 /// <param name="Number">Counts the procedures of a generation from one; zero at earlier protocol levels.</param>
+/// <param name="DefersVote">The new node is added without a vote at first (<see cref="NodeAdditionRound"/>).</param>
+/// <param name="HasCaughtUp">That node has reported that it has caught up, so it can get its vote.</param>
 [Wire, Since(FeatureLevel.Stages)]
 internal sealed partial record Procedure(
     ProcedureGoal Goal,
@@ -114,7 +116,9 @@ internal sealed partial record Procedure(
     ProcedureState State,
     [Max(Procedure.MaxRemarks)] IReadOnlyList<Objection> Remarks,
     [Since(FeatureLevel.Cancellations)] bool IsCancelled = false,
-    [Since(FeatureLevel.RefusedRotations)] ulong Number = 0)
+    [Since(FeatureLevel.RefusedRotations)] ulong Number = 0,
+    [Since(FeatureLevel.DeferredVotes)] bool DefersVote = false,
+    [Since(FeatureLevel.DeferredVotes)] bool HasCaughtUp = false)
 {
     public const string Key = ClusterEntry.Prefix + "procedure";
     public const int MaxRemarks = 5;

@@ -142,7 +142,8 @@ internal sealed class ProcedureRequestHandler(ChangeContext context, ProcedureDr
             context.Revision,
             ProcedureState.Running,
             Remarks: [],
-            Number: context.Level >= FeatureLevel.RefusedRotations ? (driver.LatestProcedure?.Number ?? 0) + 1 : 0);
+            Number: context.Level >= FeatureLevel.RefusedRotations ? (driver.LatestProcedure?.Number ?? 0) + 1 : 0,
+            DefersVote: NodeAdditionRound.MustDeferVote(context, request.Goal, driver.LatestProcedure));
     }
 
     /// <summary>Hands a procedure that has passed its check to the driver.</summary>
