@@ -18,6 +18,8 @@ internal sealed class LabFaultInjector(LabCluster lab) : IFaultInjector
 
     public void CancelProcedure(NodeId node) => throw Unsupported(Act.RemoveNode);
 
+    public void WipeRemovedNode(NodeId node) => throw Unsupported(Act.RemoveNode);
+
     public void RunProcedure(Changes.ProcedureKind procedure, NodeId node) =>
         throw Unsupported(procedure == Changes.ProcedureKind.RotateKey ? Act.RotateKey : Act.RemoveNode);
 

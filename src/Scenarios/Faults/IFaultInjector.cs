@@ -116,6 +116,9 @@ internal interface IFaultInjector
 
     void CancelProcedure(NodeId node);
 
+    /// <summary>Erases the node's machine once the node is removed, and reports that to the cluster.</summary>
+    void WipeRemovedNode(NodeId node);
+
     /// <summary>Acts on an instance of a resource by hand, bypassing the cluster.</summary>
     void RunManualAction(NodeId node, int resource, ManualAction action);
 

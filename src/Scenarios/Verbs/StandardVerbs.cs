@@ -76,5 +76,6 @@ public static class StandardVerbs
         ProcedureVerb.AddNodeDefinition,
         ProcedureVerb.RemoveNodeDefinition,
         ProcedureVerb.RotateKeyDefinition,
-        ManualResourceAction.Definition);
+        ManualResourceAction.Definition,
+        WipeNodeVerb.Definition);
 }

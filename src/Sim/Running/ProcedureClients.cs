@@ -23,6 +23,9 @@ internal sealed class ProcedureClients(World world, ActionScheduler scheduler)
 
     // The nodes for which some request may have begun a removal.
     private NodeSet _possiblyRemoved;
+
+    // The nodes that an operator is wiping. The operator stops when the node is to be added again.
+    private NodeSet _nodesToWipe;
     private int _requestCount;
 
     /// <summary>
@@ -38,6 +41,7 @@ internal sealed class ProcedureClients(World world, ActionScheduler scheduler)
     public void Run(ProcedureKind kind, NodeId node)
     {
         world.Operators.HasSentAny = true;
+        if (kind == ProcedureKind.AddNode) _nodesToWipe -= node;
         _clients.Add(new Client(kind, node));
         Send(_clients[^1]);
     }
@@ -66,6 +70,50 @@ internal sealed class ProcedureClients(World world, ActionScheduler scheduler)
         world.Truth.DryRuns.OnDisturbed();
         var call = new SimCall(member, answer => scheduler.After(delay: 0, () => OnCancelled(answer as ChangeDecided)));
         call.Send(new CancelProcedure(Timeout));
+    }
+
+    /// <summary>
+    /// Waits for the node's removal, erases its machine, and then runs <c>ocf node remove --wiped</c> on a member.
+    /// </summary>
+    public void Wipe(NodeId node)
+    {
+        var isBeingAdded = _clients.Exists(each => each.Kind == ProcedureKind.AddNode && each.Node == node);
+        if (!isBeingAdded) _nodesToWipe += node;
+        ContinueWipe(node, deadline: world.Simulation.Now + Timeout.Ticks);
+    }
+
+    private void ContinueWipe(NodeId node, long deadline)
+    {
+        var request = new ClearTombstone(world.Configuration.NameOf(node));
+        var command = $"node remove --wiped {request.Node}";
+        if (!_nodesToWipe.Contains(node) || world.Simulation.Now >= deadline)
+        {
+            world.Report(node: null, CommandTimelineEntries.NoEffect(command, "the operator has given up"));
+            return;
+        }
+
+        // The operator knows of the removal only from a member that runs the newest file.
+        var member = world.Nodes.FirstOrDefault(
+            each => IsReady(each) && each.Installation.File.Agreed.Number == world.Files[^1].Agreed.Number);
+        if (member is null || !world.RemovedNodes.Contains(node))
+        {
+            RetryLater();
+            return;
+        }
+
+        world.Truth.DryRuns.OnDisturbed();
+        world.Nodes[node.Index].ClusterFile.Destroy();
+        new SimCall(member, answer => scheduler.After(delay: 0, () => OnWiped(answer as ChangeDecided))).Send(request);
+
+        void RetryLater() => scheduler.After(RetryDelay, () => ContinueWipe(node, deadline));
+
+        void OnWiped(ChangeDecided? decided)
+        {
+            if (decided is null or { Outcome: ChangeOutcome.Unknown or ChangeOutcome.Unavailable }) RetryLater();
+            else if (decided.Objections is [var objection, ..])
+                world.Report(node: null, CommandTimelineEntries.NoEffect(command, objection.Why));
+            else world.Report(node: null, new Told("command", $"'{command}' is done"));
+        }
     }
 
     private void OnCancelled(ChangeDecided? decided)
@@ -181,7 +229,7 @@ internal sealed class ProcedureClients(World world, ActionScheduler scheduler)
     }
 
     /// <summary>
-    /// Does what <c>ocf cluster join</c> does on the new machine. MODEL: the machine keeps its store.
+    /// Does what <c>ocf cluster join</c> does on the new machine. MODEL: unless it was wiped, it keeps its store.
     /// </summary>
     private void JoinNewMachine(Client client)
     {

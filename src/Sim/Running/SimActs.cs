@@ -137,6 +137,8 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler sch
 
     public void CancelProcedure(NodeId node) => _procedures.Cancel(node);
 
+    public void WipeRemovedNode(NodeId node) => _procedures.Wipe(node);
+
     public void RunProcedure(ProcedureKind procedure, NodeId node) => _procedures.Run(procedure, node);
 
     public void EndResource(NodeId node, int resource) => GetMachine(node).Agents.CrashResource(resource);

@@ -86,9 +86,27 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         node.Installation.File =
             file.Cluster with { Agreed = new AgreedText(node.Installation.File.Agreed.Number, Text: "") };
         node.Keys.InstallKeys(file.KeyFiles);
-        if (!node.IsRunning) return;
+        var mustStart = node.IsRunning || (node.Installation.IsDestroyed && node.HasBooted);
+        node.Installation.IsDestroyed = false;
+        if (!mustStart) return;
         node.StopDaemon("is restarted with the file that adds it");
         node.StartDaemon();
+    }
+
+    /// <summary>
+    /// Does what <c>ocf cluster destroy</c> does: deletes the cluster file, the keys and the store. MODEL: a reboot
+    /// ends whatever runs on the machine, and the evidence stays, because a later join would write it again.
+    /// </summary>
+    public void Destroy()
+    {
+        if (node.Installation.IsDestroyed) return;
+        var hadPower = node.HasPower;
+        node.PowerOff("is shut down to be wiped");
+        node.Installation.IsDestroyed = true;
+        node.Installation.File = node.Installation.File with { Agreed = AgreedText.None };
+        node.Keys.DeleteAll();
+        node.ReplaceDisk(onDone: () => { });
+        if (hadPower) node.PowerOn();
     }
 
     /// <summary>

@@ -20,6 +20,9 @@ internal sealed class SimInstallation(World world, NodeId node) : INetwork
         }
     } = world.Configuration;
 
+    /// <summary>Whether an operator has deleted the cluster file, so that the daemon cannot start.</summary>
+    public bool IsDestroyed { get; set; }
+
     /// <summary>
     /// The older file that is still on the disk while the daemon runs a revision that it could not write; else null.
     /// </summary>

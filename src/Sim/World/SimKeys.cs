@@ -54,6 +54,8 @@ internal sealed class SimKeys(World world, SimNode node)
             ? new(call.Id, ContentOf(call.File), StableHash.Of(call.File))
             : new(call.Id);
 
+    public void DeleteAll() => _storedKeys.Clear();
+
     /// <summary>An operator puts these keys on the machine, with a cluster file that names them.</summary>
     public void InstallKeys(IReadOnlyList<string> keys)
     {

@@ -226,9 +226,10 @@ internal sealed class SimNode : IWorldPart, IClock
         _world.Truth.OnPowerChanged(Id, isOn: false, reason);
     }
 
-    /// <summary>Starts a new incarnation of the daemon, unless one runs, or the machine has no power.</summary>
+    /// <summary>Starts an incarnation of the daemon, unless one runs, or the machine lacks power or a file.</summary>
     public void StartDaemon()
     {
+        if (Installation.IsDestroyed) return;
         // On a suspended machine, TryDefer postpones the call until the machine wakes.
         if (!HasPower || IsRunning || _suspension.TryDefer(StartDaemon)) return;
         // The daemon reads the cluster file from disk, which is stale if the last revision could not be written. It

@@ -26,6 +26,7 @@ public sealed class ScenarioWriterTests
         - {after: 1s, fail-resource: {id: store, node: alice, action: start, rc: 5, count: 1}}
         - {after: 1s, by-hand: {id: vip, node: any, action: move}}
         - {after: 1s, remove-node: any}
+        - {after: 1s, wipe-node: any}
         - {after: 1s, add-node: any}
         - {after: 1s, rotate-key: any}
         - {after: 1s, cancel-procedure: any}

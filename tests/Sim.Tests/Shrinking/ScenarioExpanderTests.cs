@@ -86,6 +86,7 @@ public sealed class ScenarioExpanderTests
           - {at: 396s, by-hand: {id: vip, node: any, action: move}}
           - {at: 396s, rotate-key: any}
           - {at: 396s, cancel-procedure: any}
+          - {at: 396s, wipe-node: any}
           - {at: 396s, backup: any}
           - {at: 397s, recover: any, for: 1s..2s}
           - {at: 399s, restore: all}

@@ -52,7 +52,21 @@ internal static class OperatorFeatures
         },
         new("a key rotation", OneIn: 8, draft =>
             AddProcedure(draft, $"rotate-key: {draft.ChooseOneOf(draft.Members)}")),
+        new("a wiped node", OneIn: 2, WipeRemovedNodes)
+        {
+            IsLate = true, Fits = draft => FindRemovalSteps(draft).Any(),
+        },
     ];
+
+    private static IEnumerable<YamlMapping> FindRemovalSteps(ScenarioDraft draft) =>
+        draft.File.ItemsOf("steps").OfType<YamlMapping>().Where(step => step.Find("remove-node") is not null);
+
+    /// <summary>Wipes each node that a command removes, so that it is added again with an empty store.</summary>
+    private static void WipeRemovedNodes(ScenarioDraft draft)
+    {
+        foreach (var removal in FindRemovalSteps(draft).ToList())
+            draft.AddStep($"at: {removal.TextOf("at")}, wipe-node: {removal.TextOf("remove-node")}");
+    }
 
     /// <summary>
     /// Returns whether the cluster has a node to spare, and no location constraint, which might name that node.
