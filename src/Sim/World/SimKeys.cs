@@ -15,8 +15,8 @@ internal sealed class SimKeys(World world, SimNode node)
     private readonly List<string> _storedKeys = [.. InitialKeys];
     private int _createdKeyCount;
 
-    // The number of the last rotation whose keys were deleted because it was refused; zero for none.
-    private ulong _refusedRotation;
+    // The last rotation whose keys were deleted because it was refused, and the incarnation that remembers it.
+    private (ulong Number, int Incarnation) _refusedRotation;
 
     public static IReadOnlyList<string> InitialKeys { get; } = ["cluster.key"];
 
@@ -104,7 +104,7 @@ internal sealed class SimKeys(World world, SimNode node)
 
         if (step.RefusedRotation != 0)
         {
-            _refusedRotation = step.RefusedRotation;
+            _refusedRotation = (step.RefusedRotation, node.SimulatedIncarnation);
             _storedKeys.RemoveAll(key => IsOfRefusedRotation(key) && !InUse.Contains(key));
         }
 
@@ -114,8 +114,8 @@ internal sealed class SimKeys(World world, SimNode node)
         return new KeyResult(Error: "", [.. KeyRotationRound.GetArbiterAddresses(node.Installation.File)], PublicKey);
     }
 
-    private bool IsOfRefusedRotation(string key) =>
-        _refusedRotation != 0 && key.EndsWith($".{_refusedRotation}.key", StringComparison.Ordinal);
+    private bool IsOfRefusedRotation(string key) => _refusedRotation.Incarnation == node.SimulatedIncarnation
+        && key.EndsWith($".{_refusedRotation.Number}.key", StringComparison.Ordinal);
 
     private static Payload ContentOf(string key) => new(System.Text.Encoding.UTF8.GetBytes(key));
 
