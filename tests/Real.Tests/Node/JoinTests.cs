@@ -63,6 +63,35 @@ public sealed class JoinTests : IDisposable
         }
     }
 
+    [Fact]
+    public async Task A_fourth_node_gets_its_vote_by_a_second_change()
+    {
+        await ExpectAsync(0, "ocf node run", $"cluster init web {Node("a")} --node a", "a");
+        File.AppendAllText(_folder.At("a/cluster.yaml"), "timing: {token: 5s}\n");
+        var socket = _folder.At("a/socket");
+        List<OcfProgram> nodes = [Start("node run --node a", "a")];
+        try
+        {
+            await Shell.ExpectAsync(0, "true", $"wait quorate(a) --timeout 120 --socket {socket}");
+            foreach (var (name, revision) in new[] { ("b", 1), ("c", 2), ("d", 4) })
+            {
+                using var invite = Start($"node add {Node(name)} --force --node a", "a");
+                using var join = Start(await JoinLineAsync(invite, name), name);
+                await join.UntilLoggedAsync($"waiting until {name} runs");
+                nodes.Add(Start($"node run --node {name}", name));
+                Assert.True(await join.EndAsync(180) == 0, $"{join}{invite}{string.Join('\n', nodes)}");
+                Assert.Equal(0, await invite.EndAsync(120));
+                Assert.Contains($"change {revision} is in force", invite.Output);
+            }
+
+            Assert.DoesNotContain("votes:", await Shell.OutputAsync($"ocf config show --socket {socket}"));
+        }
+        finally
+        {
+            foreach (var node in nodes) node.Dispose();
+        }
+    }
+
     private static string Node(string name) => $"{name}=127.0.0.1:{FreePort.Take()}";
 
     private static async Task<string> JoinLineAsync(OcfProgram inviter, string node)
