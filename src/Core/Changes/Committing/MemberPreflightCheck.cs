@@ -62,9 +62,7 @@ internal sealed class MemberPreflightCheck(ChangeContext context, ParsedFile fil
         switch (input.Event)
         {
             case FileTried ownResult when ownResult.Id == _id:
-                LocalResult = ownResult;
-                RecordResult(
-                    context.Self, new TrialResult(_view, _id, ownResult.Error, ownResult.Doubt, ownResult.Key));
+                OnLocalResult(ownResult);
                 break;
             case TrialResult result when (result.View, result.Trial) == (_view, _id):
                 RecordResult(input.From, result);
@@ -77,6 +75,12 @@ internal sealed class MemberPreflightCheck(ChangeContext context, ParsedFile fil
                 OnTimer(effects);
                 break;
         }
+    }
+
+    private void OnLocalResult(FileTried result)
+    {
+        LocalResult = result;
+        RecordResult(context.Self, new TrialResult(_view, _id, result.Error, result.Doubt, result.Key));
     }
 
     private void OnPartRequested(NodeId from, int index, Effects effects)
