@@ -167,11 +167,12 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
 
     private void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {
+        // The quorum is applied first, because the new view may end the step Validate and so begin the step Start.
+        _lacksQuorum = decided.IsLost;
         if (decided.View.Id != _view?.Id) OnView(decided.View, effects);
 
         // Without quorum this node may be powered off soon, unless it has left by then. So stop waiting for the
         // clients to finish their work.
-        _lacksQuorum = decided.IsLost;
         var awaitsClientWork = IsConsulting && _currentStep.Step == LeaveStep.Start;
         if (_lacksQuorum && awaitsClientWork) RaiseDecision(veto: "", effects);
     }

@@ -52,6 +52,26 @@ public sealed class LeaveWatchTests
         Assert.True(IsLeaving);
     }
 
+    [Fact]
+    public void A_view_that_brings_quorum_and_ends_the_vote_waits_for_the_work_of_clients()
+    {
+        var context = Assert.IsType<ComponentContext>(_cluster.Nodes[2].Stack?.Context);
+        var node = new ComponentBench(new LeaveWatch(context), context.Self);
+        var minority = TestViews.View(1, 1, 2);
+        var call = new ClientCall(1, 1);
+        node.Deliver(new QuorumDecided(minority, false));
+        node.Deliver(new WatchLeave("web") { Call = call });
+        node.Deliver(new NodeId(1), new LeaveWatched(minority.Id, IsWatched: true, "remote"));
+        node.Deliver(new LeaveProposed(MayBeVetoed: true, TimeSpan.FromMinutes(1)));
+        node.Deliver(new FinishLeaveStep(1, 1, "") { Call = call with { Number = 2 } });
+
+        // The last client that had yet to vote was on the node that this view lacks.
+        node.Deliver(new QuorumDecided(TestViews.View(2, 0, 2), true));
+
+        Assert.Equal(Start, node.Take<LeaveStepTold>()[^1].Step);
+        Assert.Empty(node.Take<LeaveDecided>());
+    }
+
     [Theory]
     [InlineData(0)]
     [InlineData(2)]
