@@ -1,3 +1,4 @@
+using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
 using Ocf.Resources;
