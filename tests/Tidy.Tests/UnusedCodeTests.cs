@@ -27,6 +27,7 @@ public sealed class UnusedCodeTests
         ["Ocf.Plugins.LifeSettings.Between"] = "it is released",
         ["Ocf.Real.ParameterCheck.ClashesOf("] = "it is released",
         ["Ocf.Scenarios.AgentModels.Only("] = "it is released",
+        ["Ocf.Sim.SimKeys.Unused"] = "tests check that a refused rotation leaves no key",
         ["Ocf.Plugins.NodeRemoval"] = "it is released",
         ["Ocf.Plugins.PluginAttribute."] = "the loader reads its arguments from the bytes of an assembly",
         ["Ocf.Real.ControlClient.Ask("] = "it is released",

@@ -57,7 +57,8 @@ public sealed class LeaveWatchTests
     public void A_view_that_brings_quorum_and_ends_the_vote_waits_for_the_work_of_clients()
     {
         var context = Assert.IsType<ComponentContext>(_cluster.Nodes[2].Stack?.Context);
-        var node = new ComponentBench(new LeaveWatch(context), context.Self);
+        var watch = new LeaveWatch(context);
+        var node = new ComponentBench(watch, context.Self);
         var minority = TestViews.View(1, 1, 2);
         var call = new ClientCall(1, 1);
         node.Deliver(new QuorumDecided(minority, false));
@@ -69,7 +70,7 @@ public sealed class LeaveWatchTests
         // The last client that had yet to vote was on the node that this view lacks.
         node.Deliver(new QuorumDecided(TestViews.View(2, 0, 2), true));
 
-        Assert.Equal(Start, node.Take<LeaveStepTold>()[^1].Step);
+        Assert.Equal(["waits for the client 'web' before it leaves"], watch.Warnings);
         Assert.Empty(node.Take<LeaveDecided>());
     }
 
