@@ -14,9 +14,9 @@ cluster:
 steps:
   - {at: 1s, crash: {node: n1, down-for: 1ms, boots-in: 1ms}}
   # After two slow writes in a row, the disk counts as slow for ten more token timeouts.
-  - {at: 2s, disk: {node: n3, how: stall}, for: 2s}
+  - {at: 1500ms, disk: {node: n3, how: slow, takes: 150ms}, for: 499ms}
+  - {at: 2s, disk: {node: n3, how: stall}, for: 5s}
   - {at: 3.5s, kill: n6}
-  - {at: 4001ms, disk: {node: n3, how: stall}, for: 3s}
   - {at: 4.5s, restart: {node: n2, down-for: 4800ms}}
   - {at: 5s, kill: {node: n5, down-for: 1s}}
   - {at: 7s, id: pause, pause: n1, for: 1s}
