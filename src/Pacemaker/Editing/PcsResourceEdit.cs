@@ -48,7 +48,7 @@ internal sealed record PcsResourceEdit(IReadOnlyList<string> Words) : FileEdit, 
                 primitive.GetOrAddChild("operations").Add(operationEdit.GetExistingOperations(primitive));
             draft.Apply(
                 "resource", (words, flags) => new PcsResourceCommands(words, flags, draft.Pcs).Apply(isDevice: false));
-            file = new ResourceWriteBack(file, draft, EditOperations).BuildUpdatedFile();
+            file = new ResourceWriteBack(file, draft, EditOperations, _notes).BuildUpdatedFile();
             return null;
         }
         catch (CibFault fault)

@@ -13,8 +13,9 @@ namespace Ocf.Pacemaker;
 /// <param name="file">The cluster file before the command.</param>
 /// <param name="draft">The draft after the command.</param>
 /// <param name="editOperations">Applies the operations of a primitive to its entry.</param>
+/// <param name="notes">Receives notes about the result for the administrator.</param>
 internal sealed class ResourceWriteBack(
-    YamlMapping file, FileDraft draft, Func<XElement, YamlMapping, YamlMapping> editOperations)
+    YamlMapping file, FileDraft draft, Func<XElement, YamlMapping, YamlMapping> editOperations, List<string> notes)
 {
     private static readonly string[] CloneKeys =
     [
@@ -102,7 +103,7 @@ internal sealed class ResourceWriteBack(
         // An empty 'clone' key marks a clone whose options are all defaults. A database needs no such key.
         if (resource.Find("clone") is null && resource.TextOf("agent") != ResourceOptions.DatabaseAgent)
             resource = resource.Put("clone", new YamlMapping(Place: default, Entries: []));
-        return resource;
+        return WithRequiredOnFail(resource, draft.OriginOf(inner));
     }
 
     /// <summary>Returns the file's entry for a primitive or group, or a new one, with the command's changes.</summary>
@@ -170,6 +171,27 @@ internal sealed class ResourceWriteBack(
         }
 
         return resource;
+    }
+
+    /// <summary>
+    /// Adds <c>on-fail=demote</c> to a resource that has just become promotable, if its agent needs that and the
+    /// monitor has only the default response. See <see cref="AgentNeeds"/>.
+    /// </summary>
+    private YamlMapping WithRequiredOnFail(YamlMapping resource, YamlMapping? previous)
+    {
+        // The default response to a failed monitor is "restart".
+        var hasCustomOnFail =
+            (resource.Find("on-fail") as YamlMapping)?.TextOf("monitor") is not (null or "" or "restart");
+
+        // Ask whether this agent would lack on-fail=demote if all options had their defaults.
+        var needsDemote = AgentNeeds.LacksDemote(ResourceOptions.Defaults with { Agent = resource.TextOf("agent") });
+        var hasBecomePromotable = IsPromotable(resource) && !IsPromotable(previous);
+        if (!needsDemote || hasCustomOnFail || !hasBecomePromotable) return resource;
+        notes.Add($"the monitor of {resource.TextOf("id")} got on-fail=demote: {AgentNeeds.DemoteReason}");
+        return resource.Put("on-fail", "monitor", "demote");
+
+        static bool IsPromotable(YamlMapping? each) =>
+            (each?.Find("clone") as YamlMapping)?.FlagOf("promotable") == true;
     }
 
     private static void RejectOperations(XElement element)

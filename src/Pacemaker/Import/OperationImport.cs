@@ -69,7 +69,7 @@ internal sealed class OperationImport(
             mainMonitors.Clear();
         }
 
-        return resource with
+        resource = resource with
         {
             StartTimeout = MergeTimeouts(definition, GetNonRecurring("start", "promote", "reload", "reload-agent")),
             StopTimeout = MergeTimeouts(definition, GetNonRecurring("stop", "demote")),
@@ -84,6 +84,13 @@ internal sealed class OperationImport(
                 ImportOnFailOf("start"), ImportOnFailOf("monitor"), ImportOnFailOf("promote"), ImportOnFailOf("demote"),
                 ImportOnFailOf("stop")),
         };
+
+        // The agent pgsqlms needs on-fail=demote on its monitor. Add that if the CIB lacks it.
+        if (!isPromotable || !AgentNeeds.LacksDemote(resource)) return resource;
+        ledger.AddRemark(
+            definition.Id, ImportImpact.Operation,
+            $"the monitor of {definition.Id} got on-fail=demote: {AgentNeeds.DemoteReason}");
+        return resource with { OnFail = resource.OnFail with { Monitor = OnFail.Demote } };
 
         static string[] ActionsIf(bool applies, params string[] actions) => applies ? actions : [];
 

@@ -10,15 +10,17 @@ public sealed class ImportTests
         $"{await ProgramRun.Of("import", "samples/pacemaker/drbd-pair.xml", "samples/pacemaker/drbd-pair.conf")}");
 
     [Theory]
-    [InlineData("", "Restart")]
-    [InlineData("on-fail='demote'", "Demote")]
-    [InlineData("on-fail='block'", "Block")]
-    public void A_primary_of_paf_keeps_its_policy_for_a_failure(string given, string expected)
+    [InlineData("", "Demote", 1)]
+    [InlineData("on-fail='restart'", "Demote", 1)]
+    [InlineData("on-fail='demote'", "Demote", 0)]
+    [InlineData("on-fail='block'", "Block", 0)]
+    public void A_failed_primary_of_paf_is_demoted_instead_of_restarted(string given, string expected, int remarks)
     {
         var cib = File.ReadAllText(Path.Combine(ProgramRun.Root, "tests/Shared/Vendors/paf-postgresql/cib.xml"))
             .Replace("interval=\"15s\"", $"interval='15s' {given}");
         var imported = Pacemaker.ImportedCluster.Read(("cib.xml", cib), null);
         Assert.Equal(expected, $"{imported.Cluster.Resources.Single(each => each.IsPromotable).OnFail.Monitor}");
+        Assert.Equal(remarks, imported.Remarks.Count(each => $"{each}".Contains("got on-fail=demote")));
     }
 
     /// <summary>Each element is imported, or named with its line.</summary>
