@@ -42,13 +42,19 @@ internal sealed class QuorumRecovery(ChangeContext context, RevisionFollower rev
     public bool IsRestarting => _nextGeneration is not null;
 
     /// <summary>Returns the configuration with zero votes for the given nodes.</summary>
-    public static ClusterConfiguration WithoutVotes(ClusterConfiguration cluster, NodeSet nodes) => cluster with
+    public static ClusterConfiguration WithoutVotes(ClusterConfiguration cluster, NodeSet nodes) =>
+        WithVotes(cluster, nodes, votes: 0);
+
+    /// <summary>Returns the configuration with the votes that it has after the planned recovery.</summary>
+    public static ClusterConfiguration WithPlannedVotes(ClusterConfiguration cluster, RecoveryPlan plan) =>
+        WithVotes(WithoutVotes(cluster, plan.Voteless), plan.NewVoters, votes: 1);
+
+    private static ClusterConfiguration WithVotes(ClusterConfiguration cluster, NodeSet nodes, int votes)
     {
-        Nodes =
-        [
-            .. cluster.Nodes.Select((each, i) => nodes.Contains(new NodeId((byte)i)) ? each with { Votes = 0 } : each),
-        ],
-    };
+        var changed = cluster.Nodes.Select(
+            (each, i) => nodes.Contains(new NodeId((byte)i)) ? each with { Votes = votes } : each);
+        return cluster with { Nodes = [.. changed] };
+    }
 
     /// <summary>Stores a request and its parsed file. <see cref="Advance"/> then carries the request out.</summary>
     public void Step(in Input input, Effects effects)
@@ -93,7 +99,7 @@ internal sealed class QuorumRecovery(ChangeContext context, RevisionFollower rev
             if (request.Lost != plan.Lost)
                 plan = new RecoveryPlan($"the absent members are {FormatNames(plan.Lost)}; name exactly these");
             else if (_parsedFile.File is { } file
-                && SettingList.AreSame(file.Cluster, WithoutVotes(runningConfiguration, plan.Voteless)))
+                && SettingList.AreSame(file.Cluster, WithPlannedVotes(runningConfiguration, plan)))
                 BeginRecovery(request, plan, file, effects);
             else plan = new RecoveryPlan("the configuration or the members have changed meanwhile; try again");
         }
@@ -146,8 +152,9 @@ internal sealed class QuorumRecovery(ChangeContext context, RevisionFollower rev
         if (!survivors.Contains(node))
             return new("this node has never had quorum with its data directory: recover on a node that has, or use "
                 + "'ocf cluster restore'");
-        if (new Votes(cluster.Nodes).SumOf(survivors) == 0)
-            return new("no survivor has a vote: give this node 'votes: 1' in its cluster file, and restart it");
+
+        // A quorum needs at least one vote (scenario `survivors-without-a-vote-recover`).
+        var hasVoter = new Votes(cluster.Nodes).SumOf(survivors) > 0;
 
         // In a two-node cluster the survivor is a quorum by itself, so no node loses its vote.
         var voteless = PairRules.RecoveryKeepsVotes(cluster) ? NodeSet.Empty : cluster.MemberNodes - survivors;
@@ -160,7 +167,8 @@ internal sealed class QuorumRecovery(ChangeContext context, RevisionFollower rev
             voteless,
             revision,
             // context.Cluster is the cluster's identity, whose date is needed to estimate the lost nodes' epoch.
-            IsUndated: context.Cluster is null);
+            IsUndated: context.Cluster is null,
+            NewVoters: hasVoter ? NodeSet.Empty : NodeSet.Of(node));
     }
 
     /// <summary>Writes the new generation, and then installs the file with the new votes by a restart.</summary>

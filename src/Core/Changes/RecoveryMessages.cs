@@ -8,7 +8,7 @@ namespace Ocf.Changes;
 /// An administrator's request that the members of this node's view continue without the absent members.
 /// </summary>
 /// <param name="Lost">All absent members: the administrator confirms that they are off. Empty for a dry run.</param>
-/// <param name="File">The running cluster file, with <c>votes: 0</c> for the nodes that the dry run names.</param>
+/// <param name="File">The running cluster file, with the votes that the dry run has planned.</param>
 /// <param name="By">The author, for the history of the configuration.</param>
 /// <param name="AfterEpoch">An epoch that the lost nodes are known to have reached; else zero.</param>
 [Wire(40, 12), Since(3)]
@@ -31,6 +31,7 @@ internal sealed partial record RecoverCluster(
 /// The survivors have no date from which to compute the new epoch, so only <see cref="RecoverCluster.AfterEpoch"/> can
 /// raise it above that of an earlier recovery unknown to them.
 /// </param>
+/// <param name="NewVoters">The node that gets one vote because no survivor has any; else empty.</param>
 [Wire(40, 13), Since(3)]
 internal sealed partial record RecoveryPlan(
     [Max(2000)] string Refusal,
@@ -38,7 +39,8 @@ internal sealed partial record RecoveryPlan(
     NodeSet Lost = default,
     NodeSet Voteless = default,
     ulong Revision = 0,
-    [Since(FeatureLevel.Ancestry)] bool IsUndated = false) : ClientAnswer
+    [Since(FeatureLevel.Ancestry)] bool IsUndated = false,
+    [Since(FeatureLevel.VotelessSurvivors)] NodeSet NewVoters = default) : ClientAnswer
 {
     internal override string AuditOutcome => Refusal == "" ? "done" : $"refused: {Refusal}";
 }

@@ -47,11 +47,10 @@ internal sealed class SimRecovery(World world, AppliedFiles appliedFiles, Action
             world.Exemptions.Quorums.OnRecovered(lost);
             world.Truth.ChangedAspects |= Aspect.Fencing;
 
-            // Derive the new cluster file, in which the nodes that the plan names have no votes. Register the file, so
-            // that the simulator and its checkers know it.
+            // Register the new cluster file, so that the simulator and its checkers know it.
             var runningFile = world.Nodes[node.Index].Installation.File;
             var file = world.FileRegistry.Add(
-                QuorumRecovery.WithoutVotes(runningFile, plan.Voteless), world.FileRegistry.RecipeOf(runningFile),
+                QuorumRecovery.WithPlannedVotes(runningFile, plan), world.FileRegistry.RecipeOf(runningFile),
                 next => appliedFiles.AddRecovered(next, runningFile.Agreed.Number));
 
             // If a node that is now lost ran an earlier recovery, the new epoch must exceed the epoch of that recovery.

@@ -58,6 +58,21 @@ public sealed class RecoveryTests : ChangingCluster
         await RefusedAsync(64, "damaged", Restore("a"));
     }
 
+    [Fact]
+    public async Task A_survivor_without_a_vote_gets_one()
+    {
+        await StartAsync("a b c", Three);
+        await RunAsync("node", "votes", "a", "0");
+        await new Cluster(Socket).State.SetAsync("kept/key", "value");
+        await PowerOffAsync("b", "c");
+        await UntilMembersAsync("a");
+
+        Assert.Contains("no survivor has one: a", await RunAsync("cluster", "recover", "--lost", "b,c"));
+
+        Assert.Single(await new Cluster(Socket).State.ListAsync("kept/"));
+        await AssertTokensGrowAsync();
+    }
+
     private string[] Restore(string node) =>
     [
         "restore", Folder.At("backup"), "--node", node, "--config", Folder.At($"{node}/cluster.yaml"),

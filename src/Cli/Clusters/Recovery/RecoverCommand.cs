@@ -61,9 +61,11 @@ internal static class RecoverCommand
                 "nothing was changed: make sure that all lost nodes are off, then run: "
                 + $"ocf cluster recover --lost {string.Join(',', lostNames)}");
 
-        // The recovery installs a cluster file in which the nodes that the plan names have no votes.
+        // The recovery installs a cluster file with the votes of the plan.
         var removeVotes = new Scenarios.SetVotes(plan.Voteless.Select(cluster.NameOf), "0");
+        var giveVote = new Scenarios.SetVotes(plan.NewVoters.Select(cluster.NameOf), "1");
         var file = EditCommand.ApplyEdit(removeVotes, running.File);
+        if (!plan.NewVoters.IsEmpty) file = EditCommand.ApplyEdit(giveVote, file);
         var request = new RecoverCluster(
             plan.Lost, new(file), $"{Environment.UserName}@{Environment.MachineName}", afterEpoch);
         // The node may restart before it answers, so a missing response is no error.
@@ -85,6 +87,8 @@ internal static class RecoverCommand
         output.WriteLine($"survivors: {FormatNames(plan.Survivors)}");
         output.WriteLine($"lost, and taken for off: {FormatNames(plan.Lost)}");
         if (!plan.Voteless.IsEmpty) output.WriteLine($"lose their votes: {FormatNames(plan.Voteless)}");
+        if (!plan.NewVoters.IsEmpty)
+            output.WriteLine($"gets a vote, because no survivor has one: {FormatNames(plan.NewVoters)}");
         var newcomers = plan.Voteless - plan.Lost;
         if (!newcomers.IsEmpty)
             output.WriteLine(

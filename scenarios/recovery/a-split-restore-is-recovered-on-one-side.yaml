@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# The first quorum after a restore needs all nodes. The larger side has no vote, so only n1 accepts a recovery.
+# The first quorum after a restore needs all nodes. One side has the only vote, and the other has more nodes.
 # The simulated operator follows the status after the claims have ended, and L1 then demands the service.
 ocf: 1
-name: a-split-restore-is-recovered-on-the-side-with-votes
-summary: All nodes are restored while the only voter is cut off. They wait for each other, until an operator recovers the voter as its status advises.
+name: a-split-restore-is-recovered-on-one-side
+summary: All nodes are restored while the only voter is cut off. They wait for each other, until an operator recovers one side as its status advises.
 tags: [converges, recovery]
 seeds: 1..50
 limit: 7m
