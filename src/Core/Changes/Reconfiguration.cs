@@ -100,8 +100,10 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
         .OfType<Finding>() // Drops the nulls.
         .Concat(_startHold.Findings);
 
-    public IEnumerable<Finding> Notices =>
-        _tombstones.Notices.Prepend(_procedureDriver.ProgressNotice).OfType<Finding>();
+    public IEnumerable<Finding> Notices => _tombstones.Notices
+        .Prepend(_procedureDriver.ProgressNotice)
+        .OfType<Finding>()
+        .Concat(_procedureDriver.OwedVoteNotices);
 
     /// <summary>The finding that the cluster file on disk differs from the running revision; else null.</summary>
     private Finding? FileDriftFinding =>

@@ -18,15 +18,23 @@ namespace Ocf.Changes;
 internal sealed class NodeAdditionRound(ProcedureDependencies dependencies, Procedure procedure, bool isCheck)
     : ProcedureRound(dependencies, procedure, isCheck)
 {
+    /// <summary>Returns the members that an addition has left without a vote, and that have got none since.</summary>
+    public static NodeSet FindNodesOwedVote(ClusterConfiguration cluster, Procedure? latest)
+    {
+        var nodes = latest?.OwedVotes ?? NodeSet.Empty;
+        if (latest is { IsOpen: true, DefersVote: true } && cluster.FindNode(latest.Goal.Name) is { } added)
+            nodes += added;
+        return (nodes & cluster.MemberNodes).Where(node => cluster.Nodes[node.Index].Votes == 0);
+    }
+
     /// <summary>Whether a new procedure with this goal adds its node without a vote at first.</summary>
     /// <param name="latest">The procedure that the new one follows or replaces.</param>
     public static bool MustDeferVote(ChangeContext context, ProcedureGoal goal, Procedure? latest)
     {
         if (goal.Kind != ProcedureKind.AddNode || context.Level < FeatureLevel.DeferredVotes) return false;
         var cluster = context.Configuration;
-        // A repeated request takes over the vote that its predecessor has yet to give.
-        if (cluster.FindNode(goal.Name) is not null)
-            return latest is { IsOpen: true, DefersVote: true } && latest.Goal == goal;
+        // A repeated request takes over the vote that an earlier one has yet to give.
+        if (cluster.FindNode(goal.Name) is { } added) return FindNodesOwedVote(cluster, latest).Contains(added);
 
         // Under quorum rules, the previous electorate stays in force until the new node has caught up. One or two nodes
         // have rules of their own for growing.

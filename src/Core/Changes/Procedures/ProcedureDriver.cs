@@ -42,6 +42,11 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
         "wait for it to finish; the status warns if it is stuck")
     { Level = HealthLevel.Ok, Form = FindingForm.OfCluster };
 
+    private static readonly FindingKind VoteOwedFinding = new(
+        "vote-missing-since-addition", "{peer} has no vote, because its addition was interrupted",
+        "run: ocf node votes {peer} 1")
+    { Level = HealthLevel.Ok, Form = FindingForm.OfCluster };
+
     /// <summary>
     /// A key rotation whose step waits this long for a node is marked as stalled, so that it blocks no other procedure.
     /// </summary>
@@ -103,6 +108,14 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
             return kind.Of(procedure.Goal.Command);
         }
     }
+
+    /// <summary>The findings about present members that lack a vote which no procedure is going to give them.</summary>
+    public IEnumerable<Finding> OwedVoteNotices =>
+        from node in NodeAdditionRound.FindNodesOwedVote(_context.Configuration, LatestProcedure)
+        let name = _context.Configuration.NameOf(node)
+        let isBeingAdded = LatestProcedure is { IsOpen: true, DefersVote: true } && LatestProcedure.Goal.Name == name
+        where _context.PresentNodes.Contains(node) && !isBeingAdded
+        select VoteOwedFinding.About(name);
 
     /// <summary>Whether the open procedure has committed no revision yet, as far as this node knows.</summary>
     public bool CanCancel => RunsNewestRevision && LatestProcedure?.Goal switch

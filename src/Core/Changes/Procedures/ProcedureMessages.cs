@@ -103,6 +103,7 @@ internal enum ProcedureState
 /// <param name="Number">Counts the procedures of a generation from one; zero at earlier protocol levels.</param>
 /// <param name="DefersVote">The new node is added without a vote at first (<see cref="NodeAdditionRound"/>).</param>
 /// <param name="HasCaughtUp">That node has reported that it has caught up, so it can get its vote.</param>
+/// <param name="OwedVotes">The nodes whose addition was replaced before it had given them their deferred vote.</param>
 [Wire, Since(FeatureLevel.Stages)]
 internal sealed partial record Procedure(
     ProcedureGoal Goal,
@@ -118,7 +119,8 @@ internal sealed partial record Procedure(
     [Since(FeatureLevel.Cancellations)] bool IsCancelled = false,
     [Since(FeatureLevel.RefusedRotations)] ulong Number = 0,
     [Since(FeatureLevel.DeferredVotes)] bool DefersVote = false,
-    [Since(FeatureLevel.DeferredVotes)] bool HasCaughtUp = false)
+    [Since(FeatureLevel.DeferredVotes)] bool HasCaughtUp = false,
+    [Since(FeatureLevel.DeferredVotes)] NodeSet OwedVotes = default)
 {
     public const string Key = ClusterEntry.Prefix + "procedure";
     public const int MaxRemarks = 5;

@@ -143,7 +143,8 @@ internal sealed class ProcedureRequestHandler(ChangeContext context, ProcedureDr
             ProcedureState.Running,
             Remarks: [],
             Number: context.Level >= FeatureLevel.RefusedRotations ? (driver.LatestProcedure?.Number ?? 0) + 1 : 0,
-            DefersVote: NodeAdditionRound.MustDeferVote(context, request.Goal, driver.LatestProcedure));
+            DefersVote: NodeAdditionRound.MustDeferVote(context, request.Goal, driver.LatestProcedure),
+            OwedVotes: NodeAdditionRound.FindNodesOwedVote(context.Configuration, driver.LatestProcedure));
     }
 
     /// <summary>Hands a procedure that has passed its check to the driver.</summary>
