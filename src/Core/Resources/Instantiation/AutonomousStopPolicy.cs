@@ -37,6 +37,9 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
     private bool _hasReportedIdle;
     private bool _isLeftoverCheckScheduled;
 
+    // The id of the resource that the last StorageStillUsed has named, or null.
+    private string? _stuckResource;
+
     /// <summary>
     /// How long a starting or restarting node may be without the others before it stops its resources.
     /// </summary>
@@ -140,6 +143,7 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
     public void ReportProgress(Effects effects)
     {
         ReportEverythingStopped(effects);
+        ReportStuckResource(effects);
         ReportStorageUnused(effects);
         if (!HasStoodDown || _hasReportedIdle || !resources.AreAllStopped(static _ => true)) return;
         _hasReportedIdle = true;
@@ -175,16 +179,25 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
                 calls.ProbeAgain(resource, effects);
         }
 
-        if (Array.Find(resources.All, KeepsNodeFenced) is { } stuck)
-            effects.Raise(new StorageStillUsed(stuck.Definition.Id));
         ScheduleLeftoverCheck(effects);
     }
 
-    private static bool KeepsNodeFenced(LocalResource resource) => resource is
+    /// <summary>Reports a change of the resource whose failed stop keeps this node fenced from its storage.</summary>
+    private void ReportStuckResource(Effects effects)
     {
-        State: ResourceState.StopFailed or ResourceState.Stopping, LastFailedAction.Action: AgentAction.Stop,
-        Definition.RequiresUnfencing: true,
-    };
+        if (!IsStorageFenced) return;
+        var stuck = Array.Find(resources.All, KeepsNodeFenced)?.Definition.Id;
+        if (stuck == _stuckResource) return;
+        _stuckResource = stuck;
+        effects.Raise(new StorageStillUsed(stuck));
+    }
+
+    /// <summary>Whether the resource uses the storage, and its stop has failed or is being retried.</summary>
+    private bool KeepsNodeFenced(LocalResource resource)
+    {
+        var isRetrying = resource.State == ResourceState.Stopping && resource.Definition.Id == _stuckResource;
+        return resource.Definition.RequiresUnfencing && (resource.State == ResourceState.StopFailed || isRetrying);
+    }
 
     private void ScheduleLeftoverCheck(Effects effects)
     {

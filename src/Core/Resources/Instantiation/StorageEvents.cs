@@ -38,4 +38,5 @@ public sealed record StorageChanged(StorageAccess Access, IReadOnlyList<FencingD
 public sealed record StorageUnused : Event;
 
 /// <summary>Raised while access is cut: this resource may still use the storage, because its stop has failed.</summary>
-internal sealed record StorageStillUsed(string Resource) : Event;
+/// <param name="Resource">Null once no failed stop is left.</param>
+internal sealed record StorageStillUsed(string? Resource) : Event;

@@ -40,7 +40,7 @@ public sealed class UnfencingTests
         node.Deliver(new StorageStillUsed("app"));
         Assert.Contains(unfencing.Warnings, warning => warning.Contains("app cannot be stopped"));
 
-        node.Deliver(new StorageUnused());
+        node.Deliver(new StorageStillUsed(null));
         Assert.DoesNotContain(unfencing.Warnings, warning => warning.Contains("app"));
     }
 

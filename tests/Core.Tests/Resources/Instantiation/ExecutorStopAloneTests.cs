@@ -32,6 +32,27 @@ public sealed class ExecutorStopAloneTests
     }
 
     [Fact]
+    public void A_stop_that_keeps_the_node_fenced_is_reported_once_it_has_failed()
+    {
+        var bench = ExecutorBench.Running(TestResources.Cluster(3, 1));
+        bench.Deliver(new StorageChanged(StorageAccess.Cut, []));
+        var stop = bench.Call();
+        bench.Deliver(new LeftoversDue());
+        Assert.Empty(bench.Take<StorageStillUsed>());
+
+        bench.Exit(stop, 1);
+        Assert.Equal("r0", Assert.Single(bench.Take<StorageStillUsed>()).Resource);
+
+        bench.Deliver(Assert.Single(bench.Take<StopAgainDue>()));
+        var retry = bench.Call();
+        bench.Deliver(new LeftoversDue());
+        Assert.Empty(bench.Take<StorageStillUsed>());
+
+        bench.Exit(retry, 0);
+        Assert.Null(Assert.Single(bench.Take<StorageStillUsed>()).Resource);
+    }
+
+    [Fact]
     public void A_start_under_way_is_stopped_when_it_has_ended()
     {
         var bench = ExecutorBench.Ready(TestResources.Cluster(3, 1));

@@ -67,7 +67,6 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
 
     // The id of the machine's current boot.
     private string _boot = "";
-    private int _protocolLevel;
     private bool _isLeaving;
     private bool _hasTimer;
 
@@ -111,7 +110,7 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
         .Where(peer => _connectivity?.Said[peer.Index].History?.State == ServiceState.Serving);
 
     /// <summary>Updates the probation. The component that owns it calls this after each of its own steps.</summary>
-    public void Step(in Input input, StorageAccess storage, Effects effects)
+    public void Step(in Input input, StorageAccess storage, int protocolLevel, Effects effects)
     {
         var now = input.Now;
         RecordLinkHealth(now);
@@ -138,7 +137,7 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
         }
 
         if (_record.IsInForce) EndProbationIfDue(now, storage, effects);
-        else RecordSuspicion(now, storage, effects);
+        else RecordSuspicion(now, storage, protocolLevel, effects);
         DelaysUnfencing = _record.IsInForce && now - _lastHeardAt < ObservationPeriod;
         if (_record != _persistedRecord)
         {
@@ -153,7 +152,6 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     {
         if (!decided.Quorate) RecordLostContact(now, configuration.MemberNodes);
         _quorumDecision = decided;
-        _protocolLevel = decided.View.Level;
     }
 
     private void OnConnectivityChanged(Instant now, Connectivity connectivity)
@@ -170,7 +168,6 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     private void OnStarted(Instant now, Started started, Effects effects)
     {
         _boot = started.Boot;
-        _protocolLevel = started.Level;
         _recordRenewedAt = now;
         _persistedRecord = started.Records.OfType<ProbationRecord>().SingleOrDefault() ?? EmptyRecord;
         _record = _persistedRecord;
@@ -237,7 +234,7 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     /// While not on probation, records each loss of contact that may get this node fenced. This must be stored in
     /// advance, because a reset leaves no time to write.
     /// </summary>
-    private void RecordSuspicion(Instant now, StorageAccess storage, Effects effects)
+    private void RecordSuspicion(Instant now, StorageAccess storage, int protocolLevel, Effects effects)
     {
         var hasLostContactOverBadLink = GetRecentPeers(_badLinks, now).Overlaps(GetRecentPeers(_lostContacts, now));
         var mayBeFencedForBadLinks = hasLostContactOverBadLink || IsFencedAndKeptOut(now, storage);
@@ -246,7 +243,7 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
             && !GetRecentPeers(_lostContacts, now).IsEmpty
             && HasWatchdogWithoutPill;
         var mayBeFenced = mayBeFencedForBadLinks || mayBeReset;
-        var isRecordSupported = _protocolLevel >= FeatureLevel.Admission;
+        var isRecordSupported = protocolLevel >= FeatureLevel.Admission;
         if (mayBeFenced && isRecordSupported && IsProbationPossible)
         {
             var peers = mayBeFencedForBadLinks ? _record.Peers | _badLinks.Peers : _record.Peers;

@@ -252,7 +252,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
 
         ReportAccess(effects);
         var wasDelayedByProbation = _probation.DelaysUnfencing;
-        _probation.Step(input, _reportedAccess, effects);
+        _probation.Step(input, _reportedAccess, ProtocolLevel, effects);
         if (wasDelayedByProbation && !_probation.DelaysUnfencing && _isStorageUnused) AwaitQuorum(effects);
     }
 
@@ -384,7 +384,6 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
     {
         Invariant.That(_reportedAccess == StorageAccess.Cut && !_isStorageUnused);
         _isStorageUnused = true;
-        _stuckResource = null;
         AwaitQuorum(effects);
     }
 
