@@ -68,9 +68,10 @@ internal sealed class AutonomousStopRunner(LocalResources resources, AgentCalls 
         var readySteps = plan.GetReadySteps();
         foreach (var (index, _) in readySteps)
         {
-            var isWithinLimit = plan.IsUrgent(index) || resources.StoppingCount < MaxConcurrentStops;
-            var mayTry = planResources[index].State != ResourceState.StopFailed || planResources[index].MayRetryStop;
-            if (isWithinLimit && mayTry) calls.DemoteOrStop(planResources[index], effects, plan.IsUrgent(index));
+            var resource = planResources[index];
+            if (resource is { State: ResourceState.StopFailed, MayRetryStop: false }) continue;
+            var isUrgent = plan.IsUrgent(index);
+            if (isUrgent || !MustWaitForOtherStops(resource)) calls.DemoteOrStop(resource, effects, isUrgent);
         }
 
         if (withExpiredTicket.Length > 0) ExpediteUrgentSteps(planResources, plan, effects);
@@ -81,6 +82,9 @@ internal sealed class AutonomousStopRunner(LocalResources resources, AgentCalls 
             readySteps.Exists(step => step.IsDemotion && !GetStopSubject(planResources[step.Resource]).MayBePromoted);
         if (wasDemotionSkipped) Advance(withExpiredTicket, effects);
     }
+
+    private bool MustWaitForOtherStops(LocalResource resource) =>
+        resources.StoppingCount >= MaxConcurrentStops || resources.IsAliasChanging(resource);
 
     private StopPlan BuildPlan(
         LocalResource[] planResources, (LocalResource Resource, bool IsPromotedOnly)[] withExpiredTicket)

@@ -406,6 +406,13 @@ internal sealed class LocalResource(
         return true;
     }
 
+    /// <summary>Notes that the resource has entered the configuration while orphans exist.</summary>
+    public void SuspectAliasOfOrphans()
+    {
+        IsNewSinceOrphans = true;
+        MayBeAlias = true;
+    }
+
     public void AllowStopRetry() => MayRetryStop = true;
 
     /// <summary>

@@ -109,18 +109,20 @@ internal abstract class LocalResourceRegistry
     /// concurrent unmounts one fails, and the node would be fenced. So the caller drops an action for the resource
     /// meanwhile, and the coordinator repeats the action.
     /// </summary>
-    public bool IsAliasChanging(LocalResource resource) => resource.IsOrphan
-        ? Array.Exists(All, each => each.State.IsChanging() && MayHaveReplaced(each, orphan: resource))
-        : Orphans.Any(orphan => orphan.State.IsChanging() && MayHaveReplaced(resource, orphan));
+    public bool IsAliasChanging(LocalResource resource)
+    {
+        var changing = (resource.IsOrphan ? All : Orphans).Where(each => each != resource && each.State.IsChanging());
+        return changing.Any(other => MayHaveReplaced(other, resource) || MayHaveReplaced(resource, other));
+    }
 
     /// <summary>
     /// Whether the resource may have taken the orphan's place. A replacement with other parameters and no dependents
     /// is not linked as a successor. So any resource counts that was added since with the same agent, until it has been
-    /// seen stopped.
+    /// seen stopped. It may have been deleted again meanwhile.
     /// </summary>
     private static bool MayHaveReplaced(LocalResource resource, LocalResource orphan) =>
         orphan.Successor == resource
-        || (resource is { IsOrphan: false, IsNewSinceOrphans: true, MayBeAlias: true }
+        || (orphan.IsOrphan && resource is { IsNewSinceOrphans: true, MayBeAlias: true }
             && resource.AppliedDefinition.HasSameAgent(orphan.AppliedDefinition));
 
     /// <summary>
@@ -446,13 +448,15 @@ internal abstract class LocalResourceRegistry
         if (_orphans.Remove(next.Id, out var orphan))
         {
             orphan.Reconfigure(next, isProbingDisabled, effects);
+            // A rollback may bring the resource back in the place of its own replacement.
+            if (_orphans.Count > 0) orphan.SuspectAliasOfOrphans();
             return orphan;
         }
 
         // A resource with this id may have been migrating here when it was deleted.
         var created = Create(next, isProbingDisabled);
         created.SuspectMigration();
-        created.IsNewSinceOrphans = _orphans.Count > 0;
+        if (_orphans.Count > 0) created.SuspectAliasOfOrphans();
         if (_leftRunning.Remove(next.Id, out var leftRunningRecord)) created.Restore(leftRunningRecord);
         return created;
     }

@@ -57,6 +57,36 @@ public sealed class ExecutorChangeTests
         Assert.Equal(AgentAction.Stop, bench.Call().Action);
     }
 
+    /// <summary>Under maintenance r0 is replaced by r1, and a rollback brings r0 back. Both are found running.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_resource_that_a_rollback_brings_back_is_not_stopped_beside_its_replacement(bool hasQuorum)
+    {
+        var bench = ExecutorBench.Running(Only(0));
+        var view = View(2, 0, 1, 2) with { Level = LevelRange.Ours.Newest };
+        bench.Deliver(new QuorumDecided(view, true));
+        Change(bench, Only(1, resource => resource with { Parameters = [new("options", "sync")] }));
+        bench.Exit(bench.Call(), 0);
+        Change(bench, Only(0));
+        foreach (var probe in bench.Calls()) bench.Exit(probe, 0);
+
+        if (hasQuorum)
+        {
+            bench.Deliver(ExecutorBench.Coordinator, new StopOrphan(view.Id, "r1", AgentAction.Stop));
+            bench.Deliver(ExecutorBench.Coordinator, new RunAction(view.Id, 1, "r0", AgentAction.Stop));
+        }
+        else
+        {
+            bench.Deliver(new QuorumDecided(view, false));
+        }
+
+        var stop = bench.Call();
+        Assert.Equal(AgentAction.Stop, stop.Action);
+        bench.Exit(stop, 0);
+        Assert.NotEqual(stop.Definition.Id, bench.Call().Definition.Id);
+    }
+
     /// <summary>A probe beside the start could find nothing, and another node would start the resource too.</summary>
     [Fact]
     public void A_resource_that_is_deleted_and_created_again_is_probed_only_after_its_start_has_ended()
