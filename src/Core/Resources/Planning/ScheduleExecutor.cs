@@ -490,7 +490,8 @@ internal sealed class ScheduleExecutor
         if (!blockingNodes.IsEmpty)
             return Obstacle.Of(
                 isFencingEnabled ? ObstacleKind.WaitsForFencing : ObstacleKind.WaitsForUnseen, blockingNodes);
-        if (FindWaitForIdleResource(resource) is { } wait) return FindObstacle(wait);
+        if ((FindWaitForIdleResource(resource) ?? FindIdleMemberElsewhere(resource)) is { } wait)
+            return FindObstacle(wait);
         var changing = GetBusyNodes(resource) | _steps.GetNodesWithOpenSteps(resource)
             | _situation.GetReloadingNodes(_model.GroupOf(resource), resource);
         return changing.IsEmpty
@@ -527,6 +528,25 @@ internal sealed class ScheduleExecutor
                     && IsIdle(_model.GroupOf(wait.Other.Resource))
                     && !_hasUnscheduledActionByComponent[_model.ComponentByResource[resource]])
                     return wait;
+        return null;
+    }
+
+    /// <summary>
+    /// Finds a resource of the same unique group that stays on another node, and so keeps this one from starting
+    /// (scenario <c>a-failed-probe-under-maintenance-blocks-its-group</c>).
+    /// </summary>
+    private OrderWait? FindIdleMemberElsewhere(int resource)
+    {
+        var group = _model.GroupOf(resource);
+        var targets = GetNodesAwaiting(AgentAction.Start, resource);
+        if (group.CloneOptions is not null || targets.IsEmpty) return null;
+        foreach (var member in group.Members)
+        {
+            var changingNodes = GetBusyNodes(member.Index) | _steps.GetNodesWithOpenSteps(member.Index);
+            var stayingNodes = _stepGuard.GetPossiblyActiveNodes(member.Index) - targets - changingNodes;
+            if (!stayingNodes.IsEmpty) return new OrderWait(new ResourceRole(member.Index), stayingNodes);
+        }
+
         return null;
     }
 
