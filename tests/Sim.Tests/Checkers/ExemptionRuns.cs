@@ -129,7 +129,6 @@ internal static class ExemptionRuns
             "nodes: [n1, n2, n3], properties: {fencing-timeout: 2s, dc-deadtime: 1ms}, "
             + "fencing: [{id: pdu, agent: 'sim:power-switch', fails: 40%}]",
             "{at: 0s, disk: {node: n3, how: full}}, {at: 0s, restart: n3}"),
-        ["starved-alone"] = "a-starved-node-that-serves-alone-is-reset-until-it-recovers",
         ["failed-stop/storage"] = "a-node-whose-stop-hangs-gets-its-storage-after-a-repair",
         ["open-election"] = "a-dry-run-does-not-know-the-winner-of-an-election",
         ["quorum-ignored"] = Text(Reckless, "{at: 0s, power-off: [n1, n2]}, " + Later),

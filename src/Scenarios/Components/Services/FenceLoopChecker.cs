@@ -22,20 +22,17 @@ internal sealed class FenceLoopChecker(IServiceTruth truth) : IChecker
     private NodeSet _cutOff;
     private NodeSet _unconfirmed;
 
-    private readonly StarvedAloneExemption _starvedAlone = new(truth);
-
     // The time of the last machine fault that the counts already allow for.
     private long _machineFaultAt;
     private long _processedEntryCount;
 
-    public Aspect Judges => Aspect.Fencing | Aspect.Machines | Aspect.Views;
+    public Aspect Judges => Aspect.Fencing | Aspect.Machines;
 
     public bool IsExercised { get; private set; }
 
     public string? Look()
     {
         AdjustCountsForNewFaults();
-        _starvedAlone.Update();
         var entries = truth.Fencing.Entries;
         // Entries has only the most recent entries of the fencing log, while Count includes all that were ever added.
         var newEntryCount = (int)Math.Min(entries.Count, truth.Fencing.Count - _processedEntryCount);
@@ -51,9 +48,8 @@ internal sealed class FenceLoopChecker(IServiceTruth truth) : IChecker
             counts.All++;
             if (counts.All <= MaxFencings) continue;
             var confirmedCount = counts.All - counts.Unconfirmed;
-            var isExcused = UnconfirmedFencingExemption.Excuses(truth, confirmedCount, MaxFencings)
-                || (IsWatchdogReset(entries[i]) && _starvedAlone.ExcusesReset(node));
-            if (!isExcused) return $"{truth.Cluster.NameOf(node)} is fenced {counts.All} times without a new fault";
+            if (UnconfirmedFencingExemption.Excuses(truth, confirmedCount, MaxFencings)) continue;
+            return $"{truth.Cluster.NameOf(node)} is fenced {counts.All} times without a new fault";
         }
 
         return null;

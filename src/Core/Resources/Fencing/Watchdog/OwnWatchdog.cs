@@ -175,23 +175,34 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
         var isFed = reply.Outcome == PowerOutcome.On;
         Problem = isFed ? "" : reply.Reason;
         if (IsResetting || IsStillOpening(now, reply)) return false;
-        // Report the first successful feed. Report a failure only if nothing was reported yet, because an armed
-        // watchdog keeps running when a later call fails.
-        var mustReport = isFed ? !IsArmed : _reportedTerms is null;
-        if (mustReport)
+        if (!isFed)
         {
-            var armedTerms = isFed ? _configuredWatchdog.Terms : default;
-            _reportedTerms = armedTerms;
-            effects.Raise(new WatchdogOpened(armedTerms));
+            ReportUnarmed(effects);
+            return false;
         }
 
-        if (!isFed) return false;
+        if (!IsArmed) Report(_configuredWatchdog.Terms, effects);
         var mustStore = _lastArmedWatchdog != _configuredWatchdog && protocolLevel >= FeatureLevel.ArmedWatchdogs;
         if (!mustStore) return true;
         StopPreviousWatchdog(effects);
         _lastArmedWatchdog = _configuredWatchdog;
         effects.Write(_lastArmedWatchdog);
         return true;
+    }
+
+    /// <summary>
+    /// Reports that no node may rely on this watchdog. It does so only if nothing was reported yet, because an armed
+    /// watchdog keeps running when a later call fails.
+    /// </summary>
+    public void ReportUnarmed(Effects effects)
+    {
+        if (_reportedTerms is null) Report(armedTerms: default, effects);
+    }
+
+    private void Report(WatchdogTerms armedTerms, Effects effects)
+    {
+        _reportedTerms = armedTerms;
+        effects.Raise(new WatchdogOpened(armedTerms));
     }
 
     /// <summary>

@@ -28,9 +28,9 @@ namespace Ocf.Resources;
 /// </para>
 /// <para>
 /// This folder lets a node fence itself with a watchdog. <c>SelfFencing</c> obtains the leases, <c>OwnWatchdog</c>
-/// controls the device, and <c>SharedPoisonPill</c> reads the node's slot on a shared disk. On the other nodes,
-/// <c>AbsenceTracker</c> measures how long a lost node has had no lease. <c>WatchdogTimes</c> has the timing for both
-/// sides.
+/// controls the device, <c>ArmingDelay</c> keeps a slow node from arming it, and <c>SharedPoisonPill</c> reads the
+/// node's slot on a shared disk. On the other nodes, <c>AbsenceTracker</c> measures how long a lost node has had no
+/// lease. <c>WatchdogTimes</c> has the timing for both sides.
 /// </para>
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -69,6 +69,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
     private readonly FencingDevice? _watchdogConfiguration;
     private readonly OwnWatchdog _ownWatchdog;
     private readonly SpareLease _spareLease;
+    private readonly ArmingDelay _armingDelay = new();
 
     // Reads this node's slot on the shared disk; null if the watchdog has no poison pill.
     private readonly SharedPoisonPill? _pillReader;
@@ -116,8 +117,12 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
         RunsOnRemoteNodes = true,
         Create = node => new SelfFencing(node.Self, node.Configuration),
         Messages = [LeaseAsked.Wire, LeaseGranted.Wire, ResetYourself.Wire],
-        Records = [WatchedBoot.Wire, ArmedBoot.Wire],
-        Hears = [typeof(QuorumDecided), typeof(Departing), typeof(DeclaredOff), typeof(Reconfigured)],
+        Records = [WatchedBoot.Wire, ArmedBoot.Wire, SlowBoot.Wire],
+        Hears =
+        [
+            typeof(QuorumDecided), typeof(Departing), typeof(DeclaredOff), typeof(Reconfigured),
+            typeof(ConnectivityChanged),
+        ],
         Raises = [typeof(LeaseChanged), typeof(WatchdogOpened), typeof(SelfFencingChanged)],
         Tells = [typeof(IncarnationRefused)],
 
@@ -138,6 +143,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
             if (_ownWatchdog.IsResetting) yield return ResetPendingFinding.Of();
             if (_configuration.Properties.IsFencingDisarmed)
                 yield return _ownWatchdog.WhyNotStopped is { } why ? StillArmedFinding.Of(why) : DisarmedFinding.Of();
+            else if (_armingDelay.IsInForce) yield return ArmingDelay.DelayedFinding.Of();
             else if (_ownWatchdog.Problem != "") yield return WatchdogUnusableFinding.Of(_ownWatchdog.Problem);
             if (_pillReader is null || _watchdogConfiguration is null) yield break;
             var problem = _pillReader.Problem;
@@ -167,6 +173,12 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
                 break;
             case Started started:
                 OnStarted(started, effects);
+                break;
+            case ConnectivityChanged { Connectivity: var connectivity }:
+                _armingDelay.IsProcessorSlow = connectivity.Said[_self.Index].HasSlowProcessor;
+                break;
+            case ArmingDue:
+                _armingDelay.OnWindowPassed();
                 break;
             case Departing departing when !_hasLeftCluster:
                 OnDeparting(departing, effects);
@@ -220,8 +232,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
             case DeclaredOff or ResetOverdue:
                 _ownWatchdog.Reset(effects);
                 break;
-            case Departing or DisarmDue or LeaseDue or LeaseRepeatDue:
-            case SpareLeaseDue:
+            case Departing or DisarmDue or LeaseDue or LeaseRepeatDue or SpareLeaseDue:
                 // Outdated or irrelevant: the conditions above do not hold.
                 break;
             default:
@@ -296,7 +307,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
     {
         var isReady = _ownWatchdog.IsArmed && !LacksPillRegistration;
         var obstacle = "";
-        if (!_ownWatchdog.IsArmed && _ownWatchdog.Problem != "") obstacle = "its watchdog cannot be used";
+        if (_armingDelay.IsInForce) obstacle = "its processor is too slow for its watchdog";
+        else if (!_ownWatchdog.IsArmed && _ownWatchdog.Problem != "") obstacle = "its watchdog cannot be used";
         else if (LacksPillRegistration && _pillReader is { Problem: not "" }) obstacle = "no poison pill can reach it";
         if (_lastReadiness?.IsReady == isReady && _lastReadiness.Obstacle == obstacle) return;
         _lastReadiness = new SelfFencingChanged(isReady, obstacle);
@@ -310,6 +322,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
         _ownWatchdog.OnStarted(started);
         if (_watchdogConfiguration is null) return;
         effects.Raise(new LeaseChanged(IsHeld: false));
+        _armingDelay.OnStarted(started, _configuration.Properties.FenceLoopWindow, effects);
         _pillReader?.OnStarted(started, _ownWatchdog.HaveSettingsChanged);
         // If the daemon has restarted without a reboot, the watchdog of a poison pill is still running. It must be fed
         // soon, so begin to request leases at once, without waiting for a quorum.
@@ -361,7 +374,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
         if (!_ownWatchdog.IsInherited || IsKnownToLaterQuorums(decided))
         {
             _pillReader?.TrustDisk();
-            if (!_ownWatchdog.HasTriedToOpen) _ownWatchdog.Feed(effects);
+            if (!_ownWatchdog.HasTriedToOpen) FeedUnlessDelayed(effects);
         }
 
         _isRequestingLeases = true;
@@ -454,7 +467,14 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
         Invariant.That(_isRequestingLeases);
         _spareLease.Discard();
         _isFedForRequest = true;
-        _ownWatchdog.Feed(effects);
+        FeedUnlessDelayed(effects);
+    }
+
+    private void FeedUnlessDelayed(Effects effects)
+    {
+        var mayBeRunning = _ownWatchdog.HasTriedToOpen || _ownWatchdog.IsInherited;
+        if (mayBeRunning || _armingDelay.MayArm(_quorumDecision?.View.Level ?? 0, effects)) _ownWatchdog.Feed(effects);
+        else _ownWatchdog.ReportUnarmed(effects);
     }
 
     /// <summary>

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 # The peer has handed its vote over and cannot catch up from so slow a node, so no other node could serve meanwhile.
 ocf: 1
-name: a-starved-node-that-serves-alone-is-reset-until-it-recovers
-summary: One node of a pair with an arbiter leaves, and the other one becomes too slow to feed its watchdog. It is reset each time that it gets quorum, and serves once the load has ended.
+name: a-starved-node-is-not-reset-a-third-time
+summary: One node of a pair with an arbiter leaves, and the other one becomes too slow to feed its watchdog. After two resets it leaves the watchdog unarmed, and serves once the load has ended.
 tags: [fencing, watchdog, gray-failure]
 seeds: 1..50
 limit: 10m
