@@ -169,7 +169,13 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
     {
         if (!truth.Cluster.Properties.ImpairedNodeWaits) return false;
         if (!truth.HadLastedLongEnough(truth.FaultlessSince(entry.Target), decidedAt)) return false;
-        var isOnlyRequesterQuorate = !truth.Quorate(entry.Target) && HasQuorumAlone(entry.By);
+
+        // A remote node fences nobody, so only another member could have won the race for it
+        // (scenario `an-unplugged-lone-member-waits-and-then-fences-a-remote-node`).
+        var rivals = truth.RemoteNodes.Contains(entry.Target)
+            ? truth.Cluster.MemberNodes - entry.By
+            : NodeSet.Of(entry.Target);
+        var isOnlyRequesterQuorate = rivals.Where(truth.Quorate).IsEmpty && HasQuorumAlone(entry.By);
         if (isOnlyRequesterQuorate) return false;
 
         // The roles are swapped here: could the target have fenced the requester?
