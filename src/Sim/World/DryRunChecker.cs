@@ -125,10 +125,9 @@ internal sealed class DryRunChecker(World world) : IChecker
     public void OnStop(int resource, NodeId node)
     {
         ConcludeIfResultPersisted();
-        if (_comparison is { } comparison && comparison.Predicted.IsUntouched(resource, node)
-            && !comparison.Predicted.ExcusesStop(resource))
-            Conclude(comparison,
-                $"{world.Configuration.Resources[resource].Id} stops on {world.Configuration.NameOf(node)}");
+        if (_comparison is not { } comparison || !comparison.Predicted.IsUntouched(resource, node)) return;
+        var difference = $"{world.Configuration.Resources[resource].Id} stops on {world.Configuration.NameOf(node)}";
+        if (!comparison.Predicted.TryDeferStop(resource, difference)) Conclude(comparison, difference);
     }
 
     /// <summary>

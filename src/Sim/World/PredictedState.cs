@@ -34,6 +34,9 @@ internal sealed class PredictedState
     // The nodes whose daemons will be running.
     private NodeSet _expectedRunningDaemons;
 
+    // The first stop of a tied resource that was not predicted, in words; null if there was none.
+    private string? _stopDuringElection;
+
     /// <summary>
     /// Builds the prediction from the parts of the dry run's answer. The first part has the objection, if any, and the
     /// consequences.
@@ -78,9 +81,16 @@ internal sealed class PredictedState
     /// <summary>Whether the resource is predicted to keep running on the node, without any stop.</summary>
     public bool IsUntouched(int resource, NodeId node) => (_delayedState ?? this)._untouched[resource].Contains(node);
 
-    /// <summary>Excuses a stop that was not predicted, if the resource depends on an open election.</summary>
-    public bool ExcusesStop(int resource) =>
-        _tiedToElection.Contains(resource) && OpenElectionExemption.Excuses(_world.Exemptions);
+    /// <summary>
+    /// Puts off the verdict on a stop that was not predicted, if the resource depends on an open election. The stop is
+    /// excused only if another copy than the predicted one wins.
+    /// </summary>
+    public bool TryDeferStop(int resource, string description)
+    {
+        if (!_tiedToElection.Contains(resource)) return false;
+        _stopDuringElection ??= description;
+        return true;
+    }
 
     /// <summary>
     /// Describes how the actual state differs from the prediction. Returns null if it matches the state either before
@@ -88,6 +98,7 @@ internal sealed class PredictedState
     /// </summary>
     public string? DescribeDifference()
     {
+        if (_stopDuringElection is not null && !IsExcusedByOtherWinner()) return _stopDuringElection;
         var matchesDelayedState = _delayedState is { } delayed && delayed.DescribeDifference() is null;
         return matchesDelayedState ? null : DescribeDifferenceFromThisState();
     }
@@ -103,8 +114,7 @@ internal sealed class PredictedState
                 return $"{cluster.NameOf(node)} has {(_losesQuorum ? "kept" : "lost")} its quorum";
 
         // The places of the other resources were predicted for the likely winner, and mean nothing if another has won.
-        var hasOtherWinner =
-            _electingDatabases.Exists(HasOtherPrimary) && OpenElectionExemption.Excuses(_world.Exemptions);
+        var hasOtherWinner = IsExcusedByOtherWinner();
         foreach (var (id, index) in cluster.Resources.Select(each => (each.Id, each.Index)))
         {
             if (hasOtherWinner && !_electingDatabases.Contains(index)) continue;
@@ -118,6 +128,9 @@ internal sealed class PredictedState
 
         return null;
     }
+
+    private bool IsExcusedByOtherWinner() =>
+        _electingDatabases.Exists(HasOtherPrimary) && OpenElectionExemption.Excuses(_world.Exemptions);
 
     private bool HasOtherPrimary(int database) =>
         _world.Truth.Promotion(database).PresentOn is { Count: 1 } primary && primary != _promoted[database];
