@@ -221,22 +221,15 @@ public sealed class ExhaustiveTests : IDisposable
         Assert.Distinct(space.Faults.Select(each => each.Name));
     }
 
-    /// <summary>
-    /// Each known failure of <c>scenarios/open</c> needs one of the listed faults, and breaks no invariant of safety.
-    /// The list shrinks as they are fixed.
-    /// </summary>
     [Theory, ReleaseOnly, MemberData(nameof(Architectures))]
     public async Task A_reference_architecture_survives_every_two_faults(string file)
     {
-        string[] known = ["cable-", "processor-", "slow-disks", "agent-", "start-", "device-lun", "device-port"];
         var matrix = await SearchAsync($"samples/architectures/{file}");
-        var broken = matrix.Cells.SelectMany(cell => cell.Worst?.Broken ?? [], (cell, each) => (cell, each.Invariant));
         Assert.True(matrix.Exhausted);
         Assert.Empty(
-            from each in broken
-            let isKnown = known.Any(name => $" {each.cell.First} {each.cell.Second}".Contains($" {name}"))
-            where !isKnown || each.Invariant.StartsWith('S')
-            select $"{each.cell.First}, {each.cell.Second}: {each.Invariant}");
+            from cell in matrix.Cells
+            from broken in cell.Worst?.Broken ?? []
+            select $"{cell.First}, {cell.Second}: {broken.Invariant}");
     }
 
     [Theory]
