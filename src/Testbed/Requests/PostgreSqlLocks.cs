@@ -29,8 +29,15 @@ internal static class PostgreSqlLocks
         Run([.. pgCtl, "-o", $"-h '' -k {folder}", "start"]);
         try
         {
-            return [RequestMeasurement.Measure(
-                "PostgreSQL: taken and released", rounds, () => TimeRound(binDirectory, folder, locksPerRound))];
+            var lockingTicks = 0L;
+            var measurement = RequestMeasurement.Measure("PostgreSQL: taken and released", rounds, () =>
+            {
+                var durations = TimeRound(binDirectory, folder, locksPerRound);
+                lockingTicks += durations.Sum();
+                return durations;
+            });
+            // The rate must not include the time that pgbench takes to start and to connect.
+            return [measurement with { Rate = (long)rounds * locksPerRound * TimeSpan.TicksPerSecond / lockingTicks }];
         }
         finally
         {

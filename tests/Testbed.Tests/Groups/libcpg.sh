@@ -42,6 +42,9 @@ measure() {
     record window-p99 '.*,([0-9]+)$'
     output=$(client 1 cpg-bench "$size" 1 512 8000)
     record paced-p99 '.*,([0-9]+)$'
+    # Delays are comparable only at equal rates, so each stack must reach this one.
+    output=$(client 1 cpg-bench "$size" 1 512 16000)
+    record equal-p99 '^1[56][0-9]{3},.*,([0-9]+)$'
     output=$(client 1 cpgload ping "$size" 2000)
     record ping-p50 '.*p50_us=([0-9]+).*'
     record ping-p99 '.*p99_us=([0-9]+).*'
@@ -78,5 +81,6 @@ $(rows window 'a window of 512 messages' '>')
 $(rows ping-p50 'one at a time, p50' '<')
 $(rows ping-p99 'one at a time, p99' '<')
 $(rows paced-p99 '8,000 a second, p99' '<')
-$(rows window-p99 'a window of 512 messages, p99' '<')
+$(rows equal-p99 'a window of 512 messages, 16,000 a second, p99' '<')
+$(rows window-p99 'a window of 512 messages, each at its own rate, p99' '<')
 EOF
