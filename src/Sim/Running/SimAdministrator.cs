@@ -59,7 +59,7 @@ internal sealed class SimAdministrator(World world, IScenarioHost host, Action<V
         if (TryRemediesOf(statusNodes[0]) || TryReplaceDamagedDisks()) return true;
 
         // The largest partition may be unable to go on, while a smaller one offers a remedy (scenario
-        // `a-split-restore-is-recovered-on-the-side-with-votes`). No operator recovers a minority beside a quorum.
+        // `a-split-restore-is-recovered-on-one-side`). No operator recovers a minority beside a quorum.
         var hasQuorum = statusNodes.Exists(node => host.Facts.Quorate(node.Id));
         if (hasQuorum) return false;
         foreach (var node in statusNodes.Skip(1))
