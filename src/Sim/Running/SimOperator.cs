@@ -127,7 +127,12 @@ internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler
     {
         if (!tracked.IsInForce || !ReferenceEquals(tracked.LastAttempt, attempt)) return;
         var command = tracked.Command;
-        if (attempt.Outcome != OperatorOutcome.Done)
+
+        // Each repetition would clear the failures again, and so put off the fencing of a node whose stop hangs
+        // (scenario `a-node-whose-stop-hangs-is-fenced-after-a-cleanup`).
+        var hasClearedFailures =
+            attempt.IsDecided && command.Action is OperatorAction.Cleanup or OperatorAction.Refresh;
+        if (attempt.Outcome != OperatorOutcome.Done && !hasClearedFailures)
         {
             scheduler.After(RetryDelay, () => Repeat(tracked));
         }

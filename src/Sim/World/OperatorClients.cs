@@ -105,6 +105,7 @@ internal sealed class OperatorClients(World world) : IWorldPart
         }
 
         sent.Outcome = answer.Outcome;
+        sent.IsDecided = answer.IsDecided;
         ConfirmedCommands.OnAnswered(sent);
         world.Truth.DryRuns.OnAnswered(sent);
         ReportAnswer(sent, answer);
@@ -220,6 +221,9 @@ internal sealed record SentCommand(OperatorCommand Command, SimNode Receiver, in
 
     /// <summary>Null while there is no answer.</summary>
     public OperatorOutcome? Outcome { get; set; }
+
+    /// <inheritdoc cref="OperatorAnswer.IsDecided"/>
+    public bool IsDecided { get; set; }
 
     /// <summary>The daemon has ended: no answer will come.</summary>
     public bool IsLost => Receiver.SimulatedIncarnation != Incarnation;

@@ -385,19 +385,18 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
         // A move that fails after its confirmation was in force for a while, and the coordinator has withdrawn it.
         var isWithdrawn = outcome == OperatorOutcome.Refused && waiting is { IsCheckedMove: true, IsConfirmed: true };
         var wasAlreadyInEffect = outcome == OperatorOutcome.Done && waiting.WasAlreadyInEffect;
-        Answer(waiting.Command, outcome, reason, effects, wasAlreadyInEffect, isWithdrawn);
+        Answer(waiting.Command, outcome, reason, effects, wasAlreadyInEffect, isWithdrawn, waiting.IsConfirmed);
     }
 
     private void Answer(
         OperatorCommand command, OperatorOutcome outcome, string reason, Effects effects,
-        bool wasAlreadyInEffect = false,
-        bool isWithdrawn = false)
+        bool wasAlreadyInEffect = false, bool isWithdrawn = false, bool isDecided = false)
     {
         if (command.Call is { } call)
             ClientCommands.OnAnswered(
                 call, new OrderAnswered(outcome, reason, wasAlreadyInEffect, IsNotFound: false, isWithdrawn), effects);
         else if (command.IsForRemoval) effects.Raise(new RemovalLeaveEnded(command, outcome, reason));
-        else effects.Raise(new OperatorAnswer(command, outcome, reason, wasAlreadyInEffect));
+        else effects.Raise(new OperatorAnswer(command, outcome, reason, wasAlreadyInEffect) { IsDecided = isDecided });
     }
 
     private sealed class WaitingCommand(long id, OperatorCommand command, string subject)

@@ -112,7 +112,11 @@ public enum OperatorOutcome
 /// <param name="WasSoAlready">The command is done, and is known to have changed nothing.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record OperatorAnswer(
-    OperatorCommand Command, OperatorOutcome Outcome, string Why, bool WasSoAlready = false) : Event;
+    OperatorCommand Command, OperatorOutcome Outcome, string Why, bool WasSoAlready = false) : Event
+{
+    /// <summary>Whether the coordinator has accepted the command, even if it is not carried out yet.</summary>
+    internal bool IsDecided { get; init; }
+}
 
 /// <summary>
 /// Reports to the invariant checkers of a test run that the coordinator executes a command. If the coordinator's view
