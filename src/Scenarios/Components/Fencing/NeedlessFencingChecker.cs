@@ -170,6 +170,9 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
         if (!truth.Cluster.Properties.ImpairedNodeWaits) return false;
         if (!truth.HadLastedLongEnough(truth.FaultlessSince(entry.Target), decidedAt)) return false;
 
+        // If both have a defect, either may win (scenario `a-slow-node-may-win-against-one-without-a-carrier`).
+        if (DescribeDefect(entry.Target) is not null) return false;
+
         // A remote node fences nobody, so only another member could have won the race for it
         // (scenario `an-unplugged-lone-member-waits-and-then-fences-a-remote-node`).
         var rivals = truth.RemoteNodes.Contains(entry.Target)
