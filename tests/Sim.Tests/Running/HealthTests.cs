@@ -137,14 +137,15 @@ public sealed class HealthTests
         Assert.Contains("database writes", remedy.Condition);
     }
 
-    /// <summary>n4 dies before it has got its vote, and a key rotation replaces the stalled addition.</summary>
+    /// <summary>n4 dies before it has got its vote, and the addition of n5 replaces the stalled one.</summary>
     [Fact]
-    public void A_node_whose_addition_was_replaced_gets_its_vote_or_a_notice()
+    public void A_node_whose_addition_was_replaced_is_named_in_a_notice()
     {
-        const string Steps = "{at: 0s, reconfigure: {without: [n4]}}, {at: 8s, disk: {node: n4, how: reinstalled}}, "
-            + "{at: 15s, add-node: n4}, {when: 'change(n1) == 2', power-off: n4}, {at: 20s, kill-client: config}, "
-            + "{at: 60s, rotate-key: n1}, {at: 100s, power-on: n4}";
-        var trial = Settle($"nodes: [n1, n2, n3, n4], {Pdu}, {App}", Steps);
+        const string Steps = "{at: 0s, reconfigure: {without: [n4, n5]}}, "
+            + "{at: 8s, disk: {node: [n4, n5], how: reinstalled}}, {at: 15s, add-node: n4}, "
+            + "{when: 'change(n1) == 2', power-off: n4}, {at: 20s, kill-client: config}, "
+            + "{at: 60s, add-node: n5}, {at: 100s, power-on: n4}";
+        var trial = Settle($"nodes: [n1, n2, n3, n4, n5], {Pdu}, {App}", Steps);
 
         Assert.Equal(0, trial.Cluster.Nodes[3].Votes);
         var notice = Assert.Single(Snapshot(trial, trial["n1"]).Facts.Notices);

@@ -71,14 +71,12 @@ public sealed class ExecutorChangeTests
         Change(bench, Only(0));
         foreach (var probe in bench.Calls()) bench.Exit(probe, 0);
 
+        var next = View(3, 0, 1, 2) with { Level = view.Level };
+        bench.Deliver(new QuorumDecided(next, hasQuorum));
         if (hasQuorum)
         {
-            bench.Deliver(ExecutorBench.Coordinator, new StopOrphan(view.Id, "r1", AgentAction.Stop));
-            bench.Deliver(ExecutorBench.Coordinator, new RunAction(view.Id, 1, "r0", AgentAction.Stop));
-        }
-        else
-        {
-            bench.Deliver(new QuorumDecided(view, false));
+            bench.Deliver(ExecutorBench.Coordinator, new StopOrphan(next.Id, "r1", AgentAction.Stop));
+            bench.Deliver(ExecutorBench.Coordinator, new RunAction(next.Id, 1, "r0", AgentAction.Stop));
         }
 
         var stop = bench.Call();
