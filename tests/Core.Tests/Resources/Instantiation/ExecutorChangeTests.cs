@@ -57,7 +57,7 @@ public sealed class ExecutorChangeTests
         Assert.Equal(AgentAction.Stop, bench.Call().Action);
     }
 
-    /// <summary>Under maintenance r0 is replaced by r1, and a rollback brings r0 back. Both are found running.</summary>
+    /// <summary>r0 is replaced by r1, and a rollback brings r0 back before r1 is stopped. Both run.</summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
