@@ -69,11 +69,28 @@ internal static partial class CibValue
             pattern, (text, each) => text.Replace(each.Name, each.Characters, StringComparison.Ordinal));
         try
         {
-            return Regex.Match(name, translated, RegexOptions.CultureInvariant, MatchTimeout);
+            return MatchInBoundedTime(translated, name);
         }
         catch (Exception fault) when (fault is ArgumentException or RegexMatchTimeoutException)
         {
             throw element.CreateException($"the pattern '{pattern}' is invalid or too slow; simplify it");
+        }
+    }
+
+    /// <summary>
+    /// Prefers the engine whose time is linear. It needs no timeout, which a busy machine exceeds even with a simple
+    /// pattern.
+    /// </summary>
+    private static Match MatchInBoundedTime(string pattern, string name)
+    {
+        try
+        {
+            return Regex.Match(name, pattern, RegexOptions.CultureInvariant | RegexOptions.NonBacktracking);
+        }
+        catch (NotSupportedException)
+        {
+            // The pattern has a back-reference, or is too large for that engine.
+            return Regex.Match(name, pattern, RegexOptions.CultureInvariant, MatchTimeout);
         }
     }
 

@@ -23,6 +23,23 @@ public sealed class ImportTests
         Assert.Equal(remarks, imported.Remarks.Count(each => $"{each}".Contains("got on-fail=demote")));
     }
 
+    /// <summary>The first pattern would backtrack for hours, and the second has a back-reference.</summary>
+    [Theory]
+    [InlineData("^((((.*)*)*)*x|pgsql-ha)$")]
+    [InlineData("^(p)gsql-h(a)\\1?$")]
+    public void A_pattern_bans_the_resource_that_it_matches(string pattern)
+    {
+        var cib = File.ReadAllText(Path.Combine(ProgramRun.Root, "tests/Shared/Vendors/paf-postgresql/cib.xml"));
+        Assert.True(Configuration.SettingList.AreSame(Ban("rsc='pgsql-ha'"), Ban($"rsc-pattern='{pattern}'")));
+        Assert.False(Configuration.SettingList.AreSame(Ban("rsc='pgsql-ha'"), Ban("rsc-pattern='^other$'")));
+
+        Configuration.ClusterConfiguration Ban(string subject)
+        {
+            var location = $"<rsc_location id='ban' {subject} node='srv1' score='-INFINITY'/></constraints>";
+            return Pacemaker.ImportedCluster.Read(("cib.xml", cib.Replace("</constraints>", location)), null).Cluster;
+        }
+    }
+
     /// <summary>Each element is imported, or named with its line.</summary>
     [Fact]
     public async Task What_has_no_counterpart_is_named()
