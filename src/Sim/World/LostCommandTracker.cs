@@ -19,11 +19,16 @@ internal sealed class LostCommandTracker(World world)
     // command, and by a number that stands for the node or group to which it applies.
     private readonly Dictionary<(OperatorAction Kind, int Subject), int> _lossCountAtLastCommand = [];
 
-    /// <summary>Counts the events so far that can lose committed data: recoveries, restores and new disks.</summary>
-    private int LossCount =>
-        world.Exemptions.Quorums.RecoveryCount + world.Nodes.Sum(node => node.Disk.ReplacementCount);
+    /// <summary>
+    /// Counts the events so far that can lose committed data: recoveries, restores, new disks, and giving up a node
+    /// that has committed alone (scenario <c>a-command-is-lost-with-the-survivor-of-a-pair</c>).
+    /// </summary>
+    private int LossCount => world.Exemptions.Quorums.RecoveryCount
+        + world.Nodes.Sum(node => node.Disk.ReplacementCount) + (WasSurvivorGivenUp ? 1 : 0);
 
-    private bool MayHaveLostCommits => world.Truth.MayHaveLostState
+    private bool WasSurvivorGivenUp => world.Exemptions.Quorums.WasSoleSurvivorConfirmedOff;
+
+    private bool MayHaveLostCommits => world.Truth.MayHaveLostState || WasSurvivorGivenUp
         || world.Exemptions.Quorums.WasRecovered || world.Exemptions.ReplicaLag.HasUnnoticedRollback;
 
     public void OnCommandSent((OperatorAction Kind, int Subject) setting) =>
