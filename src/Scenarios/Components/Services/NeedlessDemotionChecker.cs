@@ -159,11 +159,13 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
     /// <summary>
     /// Returns whether a colocated resource, such as an IP address, cannot follow the primary: it has failed on the
     /// primary's node, or is unmanaged on another node. The primary may then move to a node that becomes available
-    /// (scenario <c>a-primary-moves-to-where-its-address-can-run</c>).
+    /// (scenario <c>a-primary-moves-to-where-its-address-can-run</c>), or whose instance recovers from a failure
+    /// (scenario <c>a-primary-returns-to-where-its-address-can-run</c>).
     /// </summary>
     private bool HasStuckFollower(List<ResourceGroup> relatedGroups, NodeId node)
     {
-        var hasOtherNodeBecomeAvailable = !(_stopCauses.Nodes.Arrived - node).IsEmpty;
+        var recoveringNodes = _stopCauses.GetGroupTracker(relatedGroups[0]).FailedOn;
+        var hasOtherNodeBecomeAvailable = !((_stopCauses.Nodes.Arrived | recoveringNodes) - node).IsEmpty;
         // Skip the first group, which is the primary's own.
         return hasOtherNodeBecomeAvailable && relatedGroups.Skip(1).Any(follower =>
             IsColocated(follower) && follower.Members.Any(member => IsKeptOffNode(follower, member)));
