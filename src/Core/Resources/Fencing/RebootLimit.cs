@@ -94,10 +94,13 @@ internal sealed class RebootLimit(FencingState state)
     /// </summary>
     private void OnView(Instant now, View view, Effects effects)
     {
-        foreach (var node in _awaitingReturn & view.Nodes)
+        // A node has returned once the view knows of a new incarnation. That incarnation need not become a member to be
+        // fenced again (scenario `a-slow-node-that-never-rejoins-is-rebooted-only-once`).
+        var returned = _awaitingReturn - state.KnownOff;
+        foreach (var node in returned)
             if (Cluster.Fencing.Any(device => device.Reboots && device.Targets.Contains(node)))
-                RecordReturn(new NodeReturn(node, view.IncarnationOf(node), now, TimeSpan.Zero));
-        _awaitingReturn -= view.Nodes;
+                RecordReturn(new NodeReturn(node, view.LastLifeOf(node), now, TimeSpan.Zero));
+        _awaitingReturn -= returned;
         _leftOff -= view.Nodes;
         var others = view.Nodes - view.Remotes - state.Self;
         foreach (var each in _returns.Where(each => IsRecentReturn(each, now)))
@@ -140,7 +143,7 @@ internal sealed class RebootLimit(FencingState state)
     }
 }
 
-/// <summary>Reports a node's first incarnation after a fencing, and how long ago it joined.</summary>
+/// <summary>Reports a node's first incarnation after a fencing, and how long ago it returned.</summary>
 /// <param name="WasReset">
 /// If true, the notice goes to that node itself, to say that it is back from a requested watchdog reset. If false, the
 /// notice passes the time of the return on to another member.

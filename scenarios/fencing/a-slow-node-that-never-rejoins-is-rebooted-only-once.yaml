@@ -1,15 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: n3 boots and takes part in a change of the view, but never becomes a member, and the lossy link keeps replacing the
-# views of the others. They fence each new incarnation. RebootLimit starts its window only when a node returns to a view with
-# quorum, so it never leaves n3 off.
-# Remedy: switch n3 off, or repair either fault.
 ocf: 1
-name: a-slow-node-beside-a-lossy-one-is-rebooted-in-a-loop
-summary: One of three nodes has a slow processor, and the links of another lose packets. The slow one is rebooted again and again.
-tags: [no-fence-loop, fencing, gray-failure]
+name: a-slow-node-that-never-rejoins-is-rebooted-only-once
+summary: One node is slow, and the links of another lose packets. After its reboot the slow one joins changes of the view without becoming a member. It is fenced again, and stays off.
+tags: [fencing, gray-failure]
 seeds: 1..50
 limit: 8m
-outcome: fail
 
 cluster:
   nodes: [n1, n2, n3]
