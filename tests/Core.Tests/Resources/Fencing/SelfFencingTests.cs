@@ -63,6 +63,27 @@ public sealed class SelfFencingTests
         Assert.Contains("its watchdog is about to reset it", Assert.Single(selfFencing.Warnings));
     }
 
+    /// <summary>Without quorum the node makes no attempt to arm its watchdog, which would end the warning.</summary>
+    [Fact]
+    public void The_warning_of_a_delayed_watchdog_ends_with_the_load_even_without_quorum()
+    {
+        var selfFencing = new SelfFencing(Self, Cluster());
+        var node = new ComponentBench(selfFencing, Self)
+            .Deliver(new Started(2, [new SlowBoot("the last boot")]) { Boot = "this boot" })
+            .Deliver(OwnLoad(isSlow: true))
+            .Deliver(new QuorumDecided(View(1, 0, 1, 2), true));
+        Assert.Contains("its processor is slow", Assert.Single(selfFencing.Warnings));
+
+        node.Deliver(new QuorumDecided(View(2, 0), false)).Deliver(OwnLoad(isSlow: false));
+        Assert.Empty(selfFencing.Warnings);
+    }
+
+    private static ConnectivityChanged OwnLoad(bool isSlow)
+    {
+        var heartbeat = new Heartbeat(Incarnation: 2, Configuration: 0, NodeSet.Empty, Beacon: 0);
+        return new(new Connectivity(Self, [heartbeat with { HasSlowProcessor = isSlow }, heartbeat, heartbeat]));
+    }
+
     private static ComponentBench Poisoned() => new(CreateWithPoisonPill(), Self);
 
     private static SelfFencing CreateWithPoisonPill()

@@ -23,11 +23,17 @@ internal sealed class ArmingDelay
     private SlowBoot? _storedRecord;
     private string _boot = "";
     private bool _wasSlowInEarlierBoot;
+    private bool _wasLastAttemptPutOff;
 
     public bool IsProcessorSlow { get; set; }
 
-    /// <summary>Whether the last attempt to arm the watchdog was put off.</summary>
-    public bool IsInForce { get; private set; }
+    /// <summary>
+    /// Whether the last attempt to arm the watchdog was put off, and the next one would be too. A node without quorum
+    /// makes no attempts, so the last one alone may be outdated.
+    /// </summary>
+    public bool IsInForce => _wasLastAttemptPutOff && MustWait;
+
+    private bool MustWait => _wasSlowInEarlierBoot && IsProcessorSlow;
 
     public void OnStarted(Started started, TimeSpan fenceLoopWindow, Effects effects)
     {
@@ -50,8 +56,8 @@ internal sealed class ArmingDelay
             _storedRecord = record;
         }
 
-        IsInForce = _wasSlowInEarlierBoot && IsProcessorSlow;
-        return !IsInForce;
+        _wasLastAttemptPutOff = MustWait;
+        return !MustWait;
     }
 }
 

@@ -143,7 +143,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
             if (_ownWatchdog.IsResetting) yield return ResetPendingFinding.Of();
             if (_configuration.Properties.IsFencingDisarmed)
                 yield return _ownWatchdog.WhyNotStopped is { } why ? StillArmedFinding.Of(why) : DisarmedFinding.Of();
-            else if (_armingDelay.IsInForce) yield return ArmingDelay.DelayedFinding.Of();
+            else if (IsArmingDelayed) yield return ArmingDelay.DelayedFinding.Of();
             else if (_ownWatchdog.Problem != "") yield return WatchdogUnusableFinding.Of(_ownWatchdog.Problem);
             if (_pillReader is null || _watchdogConfiguration is null) yield break;
             var problem = _pillReader.Problem;
@@ -153,6 +153,9 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
             if (LacksPillRegistration) yield return NotRegisteredFinding.About(device);
         }
     }
+
+    /// <summary>A request to reset this node opens the watchdog despite the delay.</summary>
+    private bool IsArmingDelayed => _armingDelay.IsInForce && !_ownWatchdog.HasTriedToOpen;
 
     /// <summary>Whether only a poison pill can fence this node, and the node has not registered on that disk.</summary>
     private bool LacksPillRegistration => _pillReader is { IsRegistered: false }
@@ -307,7 +310,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
     {
         var isReady = _ownWatchdog.IsArmed && !LacksPillRegistration;
         var obstacle = "";
-        if (_armingDelay.IsInForce) obstacle = "its processor is too slow for its watchdog";
+        if (IsArmingDelayed) obstacle = "its processor is too slow for its watchdog";
         else if (!_ownWatchdog.IsArmed && _ownWatchdog.Problem != "") obstacle = "its watchdog cannot be used";
         else if (LacksPillRegistration && _pillReader is { Problem: not "" }) obstacle = "no poison pill can reach it";
         if (_lastReadiness?.IsReady == isReady && _lastReadiness.Obstacle == obstacle) return;
