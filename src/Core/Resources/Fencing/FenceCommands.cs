@@ -1,5 +1,6 @@
 using Ocf.Configuration;
 using Ocf.Kernel;
+using Ocf.Nodes;
 
 namespace Ocf.Resources;
 
@@ -22,6 +23,10 @@ internal sealed class FenceCommands(FencingState state, ClusterConfiguration con
         "fencing-requested", "is to be fenced at the request of {caller}", "wait, and see 'ocf fence history'");
 
     private readonly List<Order> _pending = [];
+
+    // By node index: the incarnation with which this node was last in contact.
+    private readonly ulong[] _lastReachedIncarnations = new ulong[NodeSet.Capacity];
+    private NodeSet _reachable;
     private ulong _lastCommandNumber;
     private bool _isResendScheduled;
 
@@ -32,6 +37,12 @@ internal sealed class FenceCommands(FencingState state, ClusterConfiguration con
         _ownFencingRequestedBy is { } requester ? [FencingRequestedFinding.Of(requester)] : [];
 
     public void ApplyConfiguration(ClusterConfiguration next) => configuration = next;
+
+    public void OnContacts(ContactsChanged contacts)
+    {
+        _reachable = contacts.Reachable;
+        foreach (var node in _reachable) _lastReachedIncarnations[node.Index] = contacts.LifeOf(node);
+    }
 
     /// <summary>Handles a command to fence a node, or to confirm that it is off.</summary>
     /// <returns>The history entry if a manual confirmation was accepted; otherwise null.</returns>
@@ -47,7 +58,7 @@ internal sealed class FenceCommands(FencingState state, ClusterConfiguration con
         // FindRefusal has checked that the node exists.
         var target = configuration.FindNode(request.Node) ?? default;
         Invariant.That(target != state.Self);
-        var incarnation = state.View.LastLifeOf(target);
+        var incarnation = FindNewestIncarnation(request, target, state.View);
         if (FindImmediateAnswer(request, target, incarnation) is { } answer)
         {
             effects.Answer(request.Call, answer);
@@ -176,13 +187,29 @@ internal sealed class FenceCommands(FencingState state, ClusterConfiguration con
 
         // A command without an incarnation does nothing, so the remaining checks do not apply.
         if (request.Life is null) return null;
-        if (request.Life > view.LastLifeOf(target)) return $"unknown incarnation {request.Life} of {request.Node}";
+        if (request.Life > FindNewestIncarnation(request, target, view))
+            return $"unknown incarnation {request.Life} of {request.Node}";
         if (request.IsOff && view.Contains(target) && request.Life == view.LastLifeOf(target))
             return $"{request.Node} is a member, so it is not off";
         if (!request.IsOff && configuration.LevelsOf(target).Count == 0) return "no fence device reaches that node";
         if (request.Patience <= TimeSpan.Zero || request.Patience > FenceNode.MaxPatience)
             return "no answer can take so long";
         return _pending.Count == MaxPendingCommands ? $"{MaxPendingCommands} commands wait on this node already" : null;
+    }
+
+    /// <summary>
+    /// Returns the incarnation that a command must name. A confirmation also covers one that was in contact with this
+    /// node, and was lost before a view was installed. The next view may know that incarnation, and would then void the
+    /// confirmation (scenario <c>a-confirmation-covers-a-peer-that-was-lost-while-it-joined</c>).
+    /// </summary>
+    private ulong FindNewestIncarnation(FenceNode request, NodeId target, View view)
+    {
+        var knownToView = view.LastLifeOf(target);
+        var isLost = !_reachable.Contains(target) && !view.Contains(target);
+
+        // A client may have asked for the incarnation as if it wanted to fence the node.
+        if (!request.IsOff || !isLost || request.Life == knownToView) return knownToView;
+        return Math.Max(knownToView, _lastReachedIncarnations[target.Index]);
     }
 
     /// <summary>
@@ -197,7 +224,8 @@ internal sealed class FenceCommands(FencingState state, ClusterConfiguration con
         // Do not confirm: the caller would conclude that the node is off, but it is running again.
         if (incarnation < newestIncarnation)
             return new NodeFenced(FenceOutcome.Failed, $"{request.Node} has started again");
-        return state.HasEnded(target) ? new NodeFenced(FenceOutcome.Confirmed, Why: "") : null;
+        var hasEnded = state.OffFacts.Any(fact => fact.Node == target && fact.Life >= incarnation);
+        return hasEnded ? new NodeFenced(FenceOutcome.Confirmed, Why: "") : null;
     }
 
     private void CompleteCommand(Order command, FenceOutcome outcome, string why, Effects effects)

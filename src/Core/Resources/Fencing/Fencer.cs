@@ -402,6 +402,7 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
         _reachable = contacts.Reachable;
         _state.Watchdogs.OnContacts(contacts, effects);
         _attempts.ImpairedDelay.OnContacts(contacts);
+        _commands.OnContacts(contacts);
         // Skip a peer that has restarted: its new incarnation is not in this view.
         reconnected = reconnected.Where(node => contacts.LifeOf(node) == _state.View?.IncarnationOf(node));
         if (reconnected.IsEmpty) return;
