@@ -47,6 +47,11 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
             _lastStepsByRelatedSet[i] = [.. _lastStepsByRelatedSet[i], .. fenceStepIndexes];
     }
 
+    public void OnOrphanStopped(Orphan orphan)
+    {
+        // A simulation starts from a file, which describes no orphans.
+    }
+
     public void OnShutDown(NodeSet nodes)
     {
         foreach (var node in nodes)

@@ -228,6 +228,8 @@ internal sealed class DryRunChecker(World world) : IChecker
 
     private static bool IsBelievedRunning(Situation situation, string resourceId, NodeId node)
     {
+        if (situation.Orphans.Any(each => each.Id == resourceId && each.Node == node && each.Status.State.IsRunning()))
+            return true;
         var index =
             situation.Configuration.FindResource(ResourceAliases.FindCurrentId(situation.Configuration, resourceId));
         return index >= 0 && situation.Table[node, index].State.IsRunning();

@@ -111,6 +111,7 @@ internal abstract class LocalResourceRegistry
     /// </summary>
     public bool IsAliasChanging(LocalResource resource)
     {
+        if (_orphans.Count == 0) return false;
         var changing = (resource.IsOrphan ? All : Orphans).Where(each => each != resource && each.State.IsChanging());
         return changing.Any(other => MayHaveReplaced(other, resource) || MayHaveReplaced(resource, other));
     }
@@ -200,8 +201,8 @@ internal abstract class LocalResourceRegistry
         // Each new resource may be one of the orphans under a new id. At this point MayBeAlias is set exactly for the
         // new resources, because LocalResource.Restore has cleared it for every resource with a stored definition.
         if (_orphans.Count > 0)
-            foreach (var resource in _configured)
-                resource.IsNewSinceOrphans = resource.MayBeAlias;
+            foreach (var resource in _configured.Where(each => each.MayBeAlias))
+                resource.SuspectAliasOfOrphans();
 
         RestoreExpectedMigrations(started);
         if (_store.HasMachineRebooted) Array.ForEach(_configured, static each => each.OnMachineRebooted());
@@ -295,7 +296,8 @@ internal abstract class LocalResourceRegistry
             var dependencies = Dependencies.ForResource(resource.Definition, previous);
             if (FindRenamedSuccessor(resource, newIdsByOldId) is { } successor)
                 successor.BecomeSuccessorOf(resource, effects);
-            else if (!keepsRunning) FindReplacement(dependencies, newResources)?.BecomeSuccessorOf(resource);
+            else if (!keepsRunning)
+                FindReplacement(dependencies.WithNewIds(newIdsByOldId), newResources)?.BecomeSuccessorOf(resource);
             resource.MarkAsOrphan(dependencies, keepsRunning && resource.Successor is null);
         }
 

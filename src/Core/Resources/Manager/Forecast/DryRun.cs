@@ -179,6 +179,14 @@ internal sealed class DryRun : IForecastLog
 
     void IForecastLog.Add(Situation situation, Plan plan) => plan.Actions.ForEach(Add);
 
+    void IForecastLog.OnOrphanStopped(Orphan orphan)
+    {
+        var node = Cluster.NameOf(orphan.Node);
+        var firstAction = StopOrphan.GetNextAction(orphan.Status.State);
+        if (firstAction == AgentAction.Demote) Steps.Add(new PreviewStep(AgentAction.Demote.Word(), orphan.Id, node));
+        if (firstAction is not null) Steps.Add(new PreviewStep(AgentAction.Stop.Word(), orphan.Id, node));
+    }
+
     void IForecastLog.OnFenced(NodeSet nodes, Func<NodeId, string> reason)
     {
         Fenced |= nodes & Before.Members;

@@ -110,7 +110,8 @@ internal sealed class Forecast(Situation initial)
             // The coordinator does not wait for the fence devices, so the plans are logged before the fencing.
             _log?.OnNodesLost(_situation, losses.NotKnownOff);
             var planningRounds = PlanSimulator.RunRounds(
-                _situation, (before, plan) => _log?.Add(before, plan), step => KnownFaults?.WouldRefuse(step) == true);
+                _situation, (before, plan) => _log?.Add(before, plan), step => KnownFaults?.WouldRefuse(step) == true,
+                orphan => _log?.OnOrphanStopped(orphan));
             foreach (var next in planningRounds)
             {
                 _situation = next;
@@ -316,6 +317,9 @@ internal interface IForecastLog
 
     /// <summary>Records the actions of a plan.</summary>
     void Add(Situation situation, Plan plan);
+
+    /// <summary>Records the stop of an orphan, which is a deleted resource that still runs.</summary>
+    void OnOrphanStopped(Orphan orphan);
 
     /// <summary>Records that the nodes are fenced. The set may be empty.</summary>
     void OnFenced(NodeSet nodes, Func<NodeId, string> reason);

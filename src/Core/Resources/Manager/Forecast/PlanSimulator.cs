@@ -72,8 +72,10 @@ internal static class PlanSimulator
     /// </summary>
     /// <param name="onPlanned">Receives each plan that has actions, before they are treated as done.</param>
     /// <param name="isRefused">Selects the steps that their node would refuse.</param>
+    /// <param name="onOrphanStopped">Receives each orphan that is stopped.</param>
     internal static IEnumerable<Situation> RunRounds(
-        Situation situation, Action<Situation, Plan> onPlanned, Predicate<PlannedAction>? isRefused = null)
+        Situation situation, Action<Situation, Plan> onPlanned, Predicate<PlannedAction>? isRefused = null,
+        Action<Orphan>? onOrphanStopped = null)
     {
         Invariant.That(situation.Members.Contains(situation.Reported));
 
@@ -112,6 +114,7 @@ internal static class PlanSimulator
 
             // Applying the batch limit costs extra rounds, so stop applying it once half of the rounds are used.
             if (round < MaxRounds / 2) ApplyBatchLimit(situation, plan.Actions);
+            if (onOrphanStopped is not null) Array.ForEach(stoppedOrphans, onOrphanStopped);
             if (plan.Actions.Count > 0) onPlanned(situation, plan);
 
             var completedActions = plan.Actions.ToArray();
