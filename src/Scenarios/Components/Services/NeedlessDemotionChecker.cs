@@ -159,13 +159,14 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
     /// <summary>
     /// Returns whether a colocated resource, such as an IP address, cannot follow the primary: it has failed on the
     /// primary's node, or is unmanaged on another node. The primary may then move to a node that becomes available
-    /// (scenario <c>a-primary-moves-to-where-its-address-can-run</c>), or whose instance recovers from a failure
+    /// (scenario <c>a-primary-moves-to-where-its-address-can-run</c>), or whose failed instance runs again
     /// (scenario <c>a-primary-returns-to-where-its-address-can-run</c>).
     /// </summary>
     private bool HasStuckFollower(List<ResourceGroup> relatedGroups, NodeId node)
     {
-        var recoveringNodes = _stopCauses.GetGroupTracker(relatedGroups[0]).FailedOn;
-        var hasOtherNodeBecomeAvailable = !((_stopCauses.Nodes.Arrived | recoveringNodes) - node).IsEmpty;
+        var ownGroup = relatedGroups[0];
+        var recovered = _stopCauses.GetGroupTracker(ownGroup).FailedOn & truth.ActiveOn(ownGroup.Members[^1].Index);
+        var hasOtherNodeBecomeAvailable = !((_stopCauses.Nodes.Arrived | recovered) - node).IsEmpty;
         // Skip the first group, which is the primary's own.
         return hasOtherNodeBecomeAvailable && relatedGroups.Skip(1).Any(follower =>
             IsColocated(follower) && follower.Members.Any(member => IsKeptOffNode(follower, member)));
