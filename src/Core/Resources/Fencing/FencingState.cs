@@ -160,7 +160,8 @@ internal sealed class FencingState(NodeId self, ClusterConfiguration configurati
     /// Handles a peer whose configuration differs, and which is therefore kept out of the view. Suppose that n1 of a
     /// pair starts with a stored fact that n2 is off, although n2 has taken over since. Because n2 is not in the first
     /// view, n1 would start the resources a second time. So if n2 reports that it has quorum (<c>IsServing</c>), n1
-    /// forgets the fact (scenario <c>a-survivor-that-hears-its-peer-serve-does-not-start-alone</c>).
+    /// forgets the fact. After a reboot the fact is only doubted, and is then refuted
+    /// (scenario <c>a-survivor-that-hears-its-peer-serve-does-not-start-alone</c>).
     /// </summary>
     public void OnPeerDiffers(PeerDiffers peer, Effects effects)
     {
