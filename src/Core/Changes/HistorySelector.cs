@@ -199,12 +199,24 @@ internal sealed class HistorySelector(ChangeContext context)
         var isRestore = next.Lost.IsEmpty;
         if (isRestore && (_hasHistory || context.IsQuorate)) return null;
         if (!_hasHistory) return GenerationRole.Joiner;
+        if (!isRestore && WasStillEmptyAt(next)) return GenerationRole.Joiner;
         // The new generation continues this node's state if it was recovered from this node's generation. The same
         // holds if both generations stem from one recovery command, which gave them different numbers on two survivors.
         var continuesOwnState =
             next.Parent == context.GenerationNumber || next.IsFromSameRecoveryAs(context.Generation);
         var isFounder = next.Founders.Contains(context.Self) && continuesOwnState;
         return isFounder ? GenerationRole.Founder : GenerationRole.StoodDown;
+    }
+
+    /// <summary>
+    /// Whether this node was present at the recovery with a store that began empty and has not caught up. It may have
+    /// had quorum for a moment, but has no history to keep (scenario <c>an-empty-member-joins-a-recovery</c>).
+    /// </summary>
+    private bool WasStillEmptyAt(ClusterGeneration recovery)
+    {
+        var hasStartedEmpty = _startEvent.History is not { IsNew: false };
+        var isStillNewcomer = !context.IsQuorate && context.View?.Newcomers.Contains(context.Self) == true;
+        return hasStartedEmpty && isStillNewcomer && !(recovery.Founders | recovery.Lost).Contains(context.Self);
     }
 
     /// <summary>Stores the generation with this node's role in it, and ends this incarnation.</summary>
