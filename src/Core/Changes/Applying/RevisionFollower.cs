@@ -82,6 +82,11 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
 
     public bool IsAwaitingRemoval => _phase == Phase.AwaitingRemoval;
 
+    /// <summary>The nodes that a committed revision removes, while it waits for them to leave.</summary>
+    public NodeSet AwaitedRemovals => IsAwaitingRemoval && _current is { File: { } file }
+        ? context.Configuration.AllNodes - file.Cluster.AllNodes
+        : NodeSet.Empty;
+
     /// <summary>Why the node does not run the newest revision that it knows; null if it does, or is about to.</summary>
     public string? LagReason => _phase == Phase.AwaitingRemoval && _current is { File: { } file } waiting
         ? $"{waiting} waits until these nodes have left or are off: "

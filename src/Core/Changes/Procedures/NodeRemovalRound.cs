@@ -122,7 +122,12 @@ internal sealed class NodeRemovalRound(
             return EndWithReason(outcome == OperatorOutcome.Refused ? RoundResult.Refused : RoundResult.Again, reason);
         if (_leaveCommand is not null) return null;
         if (!Context.KeepsQuorumWithout(node)) return EndWithReason(RoundResult.Blocked, QuorumLossMessage);
-        var checkResult = CheckLeave(node, effects);
+
+        // The node may have returned after the commit of its removal. Nothing can refuse the removal then, and its
+        // resources may be unable to start elsewhere until it has left
+        // (scenario `a-remote-node-that-applies-a-removal-first-is-not-fenced`).
+        var isCommitted = Dependencies.Follower.AwaitedRemovals.Contains(node);
+        var checkResult = isCommitted ? RoundResult.Acceptable : CheckLeave(node, effects);
         if (checkResult != RoundResult.Acceptable) return checkResult;
         _leaveCommand = new OperatorCommand(OperatorAction.Leave, node, Resource: 0)
         {
