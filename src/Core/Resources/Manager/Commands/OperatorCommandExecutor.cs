@@ -107,6 +107,10 @@ internal sealed class OperatorCommandExecutor(
         // A command with a key must wait until this node knows all earlier keys, or it might run twice.
         if (shouldExecute && request.Once != "" && !decisions.TryEnsureAllKeysKnown(MayPeerConsiderSelfOff, effects))
             return false;
+        // The state already uses the ids of a later revision, so the subject may have another id there
+        // (scenario `a-command-waits-for-the-revision-that-has-renamed-its-resource`).
+        var lagsBehindRenames = decisions.State.Followed > view.Configuration.Agreed.Number;
+        if (shouldExecute && request.Subject != "" && lagsBehindRenames) return false;
         // The operator state has a size limit. The sender found room for this command, but others have used it since.
         if (shouldExecute && !decisions.State.HasRoomFor(request.Action, request.Node, request.Subject, request.Until))
             return false;
