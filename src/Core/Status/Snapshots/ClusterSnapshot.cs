@@ -49,9 +49,12 @@ internal sealed class ClusterSnapshot(StatusTold status, HealthFacts facts)
 
     /// <summary>
     /// Whether the node is fenced from its storage, or may have been and has not proved its access since. A pending
-    /// fencing counts too, because the fence device may have acted before it answers.
+    /// fencing counts too, because the fence device may have acted before it answers. Without quorum only the node
+    /// itself can know what another partition has done to it, so its silence leaves that open as well.
     /// </summary>
-    public bool MayLackStorage(NodeSummary node) => Findings.Any(finding => PutsStorageInDoubt(finding, node));
+    public bool MayLackStorage(NodeSummary node) =>
+        Findings.Any(finding => PutsStorageInDoubt(finding, node))
+        || (!Details.IsQuorate && facts.Silent.Contains(node.Name));
 
     /// <summary>Whether the answering node is a remote node, and the view's coordinator has not answered it.</summary>
     private bool IsCutOffFrom(View view)
