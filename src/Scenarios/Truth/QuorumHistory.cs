@@ -69,7 +69,8 @@ internal sealed class QuorumHistory(ReplicaLagTracker replicaLag)
     public bool HasLostWriteQuorum(ClusterConfiguration cluster) => replicaLag.HasLostMajority
         // Under quorum rules, the oracle knows which sets could commit. In a pair, one node that was alone could.
         || ExpectedWinners is { HasLostWriteQuorum: true }
-        || (cluster.Quorum.TwoNode && replicaLag.Replaced.Overlaps(replicaLag.HadQuorumAlone));
+        || replicaLag.Replaced.Overlaps(
+            cluster.Quorum.TwoNode ? replicaLag.HadQuorumAlone : replicaLag.HadQuorumAloneInPair);
 
     /// <summary>Whether a node has left the cluster while it ran an instance of a deleted resource.</summary>
     public bool HasNodeLeftWithDeletedResource { get; set; }
@@ -178,7 +179,7 @@ internal sealed class QuorumHistory(ReplicaLagTracker replicaLag)
             if (view.Nodes.Count == 1)
             {
                 HadQuorumAlone += node;
-                replicaLag.OnQuorateAlone(node);
+                replicaLag.OnQuorateAlone(node, MayUseTwoNodeRule(truth.Cluster));
             }
             else
             {

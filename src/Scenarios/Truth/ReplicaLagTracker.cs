@@ -45,6 +45,12 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
     public NodeSet HadQuorumAlone { get; private set; }
 
     /// <summary>
+    /// Those of them that had it under <c>two-node</c>, which another rule may have replaced since
+    /// (scenario <c>a-commit-is-lost-with-one-disk-of-a-former-pair</c>).
+    /// </summary>
+    public NodeSet HadQuorumAloneInPair { get; private set; }
+
+    /// <summary>
     /// Whether, since the whole cluster last settled, there was a view of all members in which the members with
     /// replaced disks had a majority.
     /// </summary>
@@ -73,7 +79,11 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
         _justReplaced += node;
     }
 
-    public void OnQuorateAlone(NodeId node) => HadQuorumAlone += node;
+    public void OnQuorateAlone(NodeId node, bool isInPair)
+    {
+        HadQuorumAlone += node;
+        if (isInPair) HadQuorumAloneInPair += node;
+    }
 
     /// <summary>
     /// Returns whether the node has yet to apply an entry of its own view, or its disk has not had time to persist
@@ -96,6 +106,7 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
             // Nothing was lost, so forget the risks so far. A disk replaced since the last check is still a risk.
             Replaced = _justReplaced;
             HadQuorumAlone = default;
+            HadQuorumAloneInPair = default;
             HasLostMajority = false;
             HasUnnoticedRollback = false;
         }

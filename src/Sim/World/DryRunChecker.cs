@@ -41,6 +41,9 @@ internal sealed class DryRunChecker(World world) : IChecker
     private long _previousDisturbanceAt;
     private int _disturbancesAtLastInstant;
 
+    // When a copy of a database last began to stream.
+    private long _lastStreamBegunAt;
+
     // The first violation; null if there is none.
     private string? _violation;
 
@@ -61,6 +64,7 @@ internal sealed class DryRunChecker(World world) : IChecker
         // Sending the command is itself a disturbance. If it is the only one at this instant, use the one before it.
         var isLastDisturbanceTheCommand = _lastDisturbanceAt == Now && _disturbancesAtLastInstant == 1;
         var quietSince = isLastDisturbanceTheCommand ? _previousDisturbanceAt : _lastDisturbanceAt;
+        quietSince = Math.Max(quietSince, _lastStreamBegunAt);
         if (Now - quietSince < QuietPeriodTicks || Coordinator is not { } coordinator) return false;
         // The coordinator must be stable, and hold no command that will expire. Its situation is the snapshot of the
         // cluster from which it plans.
@@ -146,6 +150,13 @@ internal sealed class DryRunChecker(World world) : IChecker
             _comparison is not null && (!isRunning || _comparison.Predicted.RestartingNodes.Contains(node));
         if (!mayBeEffectOfCommand) OnDisturbed();
     }
+
+    /// <summary>
+    /// Notes that a copy of a database has begun to stream. The coordinator learns only later that the copy may be
+    /// promoted (scenario <c>a-dry-run-cannot-know-a-standby-that-has-just-caught-up</c>). A command may have that
+    /// effect itself, so a comparison in progress goes on.
+    /// </summary>
+    public void OnStreamBegun() => _lastStreamBegunAt = Now;
 
     /// <summary>Records a disturbance, which cancels a comparison that has not yet settled.</summary>
     public void OnDisturbed()

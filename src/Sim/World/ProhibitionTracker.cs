@@ -44,6 +44,10 @@ internal sealed class ProhibitionTracker(World world)
     // The changes of the log entry that a node is applying. They wait here for the event with that entry's position.
     private IReadOnlyList<ClusterEntry> _pendingChanges = [];
 
+    // The complete list of entries that a node has reported last, and the highest revision of any recorded entry.
+    private IReadOnlyList<ClusterEntry> _lastWholeState = [];
+    private ulong _highestRevision;
+
     // The nodes that are in standby or locked according to the log.
     private NodeSet _committedStandby;
 
@@ -85,12 +89,18 @@ internal sealed class ProhibitionTracker(World world)
     public void OnRaised(NodeId node, Event raised)
     {
         // IsWhole marks a complete list of the state, instead of the changes of one log entry.
-        if (raised is ClusterEntriesChanged { IsWhole: false } changed
-            && !world.Configuration.RemoteNodes.Contains(node))
-            _pendingChanges = changed.Entries;
+        if (raised is ClusterEntriesChanged changed && !world.Configuration.RemoteNodes.Contains(node))
+        {
+            if (changed.IsWhole) _lastWholeState = changed.Entries;
+            else _pendingChanges = changed.Entries;
+        }
 
         // Commits are recorded at the event that gives the position.
-        if (raised is not StateApplied { At: var logPosition }) return;
+        if (raised is not StateApplied { At: var logPosition } applied) return;
+
+        // A recovery makes a snapshot of the survivor's whole log, which commits the entries at its end
+        // (scenario a-recovery-commits-the-end-of-the-log).
+        if (applied.IsFetched) _pendingChanges = [.. _lastWholeState.Where(each => each.Revision > _highestRevision)];
         var isNewTerm = _seenTerms.Add(logPosition.Term);
         var isFirstEntryOfView = isNewTerm && logPosition.Term == world.Truth.Beliefs.ViewOf(node)?.Id.Packed;
 
@@ -235,6 +245,7 @@ internal sealed class ProhibitionTracker(World world)
     /// <summary>Records the prohibitions and attributes that one committed change sets or lifts.</summary>
     private void ApplyEntry(ClusterEntry entry, Commit commit)
     {
+        _highestRevision = Math.Max(_highestRevision, entry.Revision);
         if (AttributeName.Of(entry.Key) is { } attribute) Attributes.RecordWrite(attribute, entry.Value, commit);
 
         // The entry "head" holds the operators' decisions about nodes, of which Emptied is the nodes that are in

@@ -347,6 +347,7 @@ internal sealed class SimKeeper(
         {
             case CopyStep.Follow follow:
                 Server.Follow(follow.Node);
+                world.Truth.DryRuns.OnStreamBegun();
                 AddTimelineEntry($"follows {NameOf(follow.Node)}");
                 break;
             case CopyStep.Check:

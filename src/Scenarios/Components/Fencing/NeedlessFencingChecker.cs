@@ -168,21 +168,24 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
     private bool ShouldHaveLostRace(FencingEntry entry, long decidedAt)
     {
         if (!truth.Cluster.Properties.ImpairedNodeWaits) return false;
-        if (!truth.HadLastedLongEnough(truth.FaultlessSince(entry.Target), decidedAt)) return false;
 
         // If both have a defect, either may win (scenario `a-slow-node-may-win-against-one-without-a-carrier`).
-        if (DescribeDefect(entry.Target) is not null) return false;
+        if (!IsSound(entry.Target)) return false;
 
         // A remote node fences nobody, so only another member could have won the race for it
-        // (scenario `an-unplugged-lone-member-waits-and-then-fences-a-remote-node`).
+        // (scenarios `an-unplugged-lone-member-waits-and-then-fences-a-remote-node` and
+        // `a-member-that-has-just-booted-wins-no-race-for-a-remote-node`).
         var rivals = truth.RemoteNodes.Contains(entry.Target)
-            ? truth.Cluster.MemberNodes - entry.By
+            ? (truth.Cluster.MemberNodes - entry.By).Where(IsSound)
             : NodeSet.Of(entry.Target);
         var isOnlyRequesterQuorate = rivals.Where(truth.Quorate).IsEmpty && HasQuorumAlone(entry.By);
-        if (isOnlyRequesterQuorate) return false;
+        return !isOnlyRequesterQuorate && !rivals.Where(CouldFenceRequester).IsEmpty;
 
-        // The roles are swapped here: could the target have fenced the requester?
-        return !truth.Cluster.Fencing.Any(device => truth.FailsRequest(device.Index, entry.Target, entry.By));
+        bool IsSound(NodeId node) =>
+            truth.HadLastedLongEnough(truth.FaultlessSince(node), decidedAt) && DescribeDefect(node) is null;
+
+        bool CouldFenceRequester(NodeId node) =>
+            !truth.Cluster.Fencing.Any(device => truth.FailsRequest(device.Index, node, entry.By));
     }
 
     /// <summary>
