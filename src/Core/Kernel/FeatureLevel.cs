@@ -118,6 +118,7 @@ internal static class FeatureLevel
     public const int DeferredVotes = 6; // A node that makes the votes even gets its vote once it has caught up
     public const int VotelessSurvivors = 6; // A recovery gives a vote to a survivor if none has one
     public const int SlowBoots = 6; // A node that stays slow does not arm its watchdog in every boot
+    public const int RelayedRestarts = 6; // A member passes an announced restart on to the nodes that join
     public const int Strangers = 6; // A node without quorum fetches a revision from a node that its file lacks
     public const int IdleHolders = 6; // An arbiter says when the holder of a ticket cannot run its resources
 }

@@ -69,6 +69,12 @@ internal sealed class FenceAttempts(
     /// </summary>
     public NodeSet RemovedLostNodes { get => field & configuration.AllNodes; set; }
 
+    /// <summary>
+    /// The nodes that have announced a restart. A coordinator that was out of the view learns of that together with the
+    /// members' notices, when its resource manager has requested the fencing already.
+    /// </summary>
+    public NodeSet RestartingNodes { get; set; }
+
     /// <summary>Why the resource manager wants its targets fenced.</summary>
     public string Reason { get; private set; } = "";
 
@@ -290,8 +296,9 @@ internal sealed class FenceAttempts(
 
     private bool NeedsFencing(NodeId target)
     {
-        var isRequested =
-            state.IsQuorateCoordinator && (RequestedTargets.Contains(target) || FindCommand(target) is not null);
+        var isAwaited = RestartingNodes.Contains(target) && state.View?.Contains(target) == false;
+        var isWanted = RequestedTargets.Contains(target) && !isAwaited;
+        var isRequested = state.IsQuorateCoordinator && (isWanted || FindCommand(target) is not null);
         var isRemoved =
             RemovedLostNodes.Contains(target) && state.View?.Coordinator == state.Self && !state.View.Contains(target);
 
@@ -340,7 +347,11 @@ internal sealed class FenceAttempts(
 
         // A node that was kept out during an earlier try gets its time to join.
         if (!hasCommand && _joinDeadlines[target.Index] is { } until && until > now + delay) delay = until - now;
-        if (delay > TimeSpan.Zero) effects.After(delay, new FenceDue(target, attempt.Id));
+
+        // A relayed restart arrives just before a member's notice, but reaches this component a step after it. A timer
+        // without a delay lets it catch up.
+        var mayAnnounceRestart = configuration.Fencing.Any(each => each.LeavesPower && each.Targets.Contains(target));
+        if (delay > TimeSpan.Zero || mayAnnounceRestart) effects.After(delay, new FenceDue(target, attempt.Id));
         else StartTry(now, attempt, effects);
     }
 

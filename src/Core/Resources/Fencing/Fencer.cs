@@ -54,7 +54,7 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
             typeof(DeviceDoubted), typeof(NodesKeptOut), typeof(LastingEventKept), typeof(Reconfigured),
             typeof(StorageChanged), typeof(ResourcesLeftRunning), typeof(LeaseChanged), typeof(WatchdogOpened),
             typeof(PeerDiffers), typeof(DevicesCorrected), typeof(SelfFencingChanged), typeof(ImpairmentChanged),
-            typeof(ContactsChanged), typeof(RemovedNodesLost),
+            typeof(ContactsChanged), typeof(RemovedNodesLost), typeof(RestartsAwaited),
         ],
         Raises =
         [
@@ -146,6 +146,9 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
                 break;
             case RemovedNodesLost lost:
                 OnRemovedNodesLost(input.Now, lost, effects);
+                break;
+            case RestartsAwaited awaited:
+                OnRestartsAwaited(input.Now, awaited, effects);
                 break;
             case NodeDeparted departed:
                 OnNodeDeparted(departed, effects);
@@ -293,6 +296,12 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
         _commands.AnswerCompletedCommands(effects);
         _attempts.ReportBarred(effects);
         _backlog.SubmitNext(_configuration, effects);
+    }
+
+    private void OnRestartsAwaited(Instant now, RestartsAwaited awaited, Effects effects)
+    {
+        _attempts.RestartingNodes = awaited.Nodes;
+        _attempts.Reconcile(now, effects);
     }
 
     private void OnRemovedNodesLost(Instant now, RemovedNodesLost lost, Effects effects)

@@ -39,6 +39,20 @@ internal sealed class AwaitedRestarts
     }
 
     /// <summary>
+    /// Passes the awaited restarts on to the members of a new view. Its coordinator may have been outside the view of
+    /// the announcement (scenario <c>a-lossy-node-learns-of-a-restart-that-was-announced-without-it</c>).
+    /// </summary>
+    public void Relay(NodeId self, View view, Effects effects)
+    {
+        if (view.Level < FeatureLevel.RelayedRestarts) return;
+        foreach (var node in _awaitedNodes)
+        {
+            var recipients = view.Nodes - view.Remotes - self - node;
+            effects.Send(recipients, new RestartRelayed(node, _announcedIncarnations[node.Index]));
+        }
+    }
+
+    /// <summary>
     /// Infers restarts at an older protocol level, which has no announcements. A node that was fenced from its storage
     /// restarts twice: when it loses the storage, and when it regains it. So each of <paramref name="nodes"/> that has
     /// just restarted is expected to restart again (scenario <c>unfencing-ends-during-an-upgrade</c>).

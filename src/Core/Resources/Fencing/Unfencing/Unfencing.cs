@@ -119,7 +119,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
     {
         RunsOnRemoteNodes = true,
         Create = node => new Unfencing(node.Self, node.Configuration),
-        Messages = [StorageRestart.Wire, AgentUnfences.Wire, RestartAwaited.Wire],
+        Messages = [StorageRestart.Wire, AgentUnfences.Wire, RestartAwaited.Wire, RestartRelayed.Wire],
         Records = [ProbationRecord.Wire],
         Hears =
         [
@@ -227,6 +227,9 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
             case StorageRestart restart when _view is not null:
                 OnPeerAnnouncedRestart(input.From, restart, _view, effects);
                 break;
+            case RestartRelayed relayed:
+                OnRestartRelayed(relayed, effects);
+                break;
             case RestartAwaited awaited when awaited.Incarnation == _view?.IncarnationOf(_self):
                 _acknowledgedBy += input.From;
                 break;
@@ -285,6 +288,13 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
         if (view.Level >= FeatureLevel.Admission) effects.Send(from, new RestartAwaited(restart.Life));
     }
 
+    private void OnRestartRelayed(RestartRelayed relayed, Effects effects)
+    {
+        var isAboutPeer = (_configuration.AllNodes - _self).Contains(relayed.Node);
+        if (isAboutPeer && _view is { } view)
+            _awaitedRestarts.OnAnnounced(relayed.Node, relayed.Incarnation, view, effects);
+    }
+
     private void EndIncarnation(Effects effects)
     {
         Invariant.That(_restartEvent is not null);
@@ -306,6 +316,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
                 _awaitedRestarts.AssumeRestartsAnnounced(device.Targets - _self, _view, view, effects);
         _view = view;
         _awaitedRestarts.OnView(view, effects);
+        _awaitedRestarts.Relay(_self, view, effects);
         SendUnfencingAgents(view, effects);
         RestartIfAgentNeedsUnfencing(effects);
     }

@@ -74,3 +74,11 @@ internal sealed partial record RestartAwaited(ulong Incarnation) : Message
 {
     public override Channel Channel => Channel.Reliable;
 }
+
+/// <summary>Passes a <see cref="StorageRestart"/> on to a member that may have missed it.</summary>
+/// <param name="Incarnation">The incarnation of <paramref name="Node"/> that ends.</param>
+[Wire(18, 3), Since(FeatureLevel.RelayedRestarts)]
+internal sealed partial record RestartRelayed(NodeId Node, ulong Incarnation) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+}
