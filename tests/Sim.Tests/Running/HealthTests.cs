@@ -34,6 +34,11 @@ public sealed class HealthTests
             ($"nodes: {{n1: {{}}, n2: {{}}, n3: {{}}, r1: {{remote: true}}, r2: {{remote: true}}}}, {Pdu}", "", "ok"),
         ["single node"] = ($"nodes: [n1], properties: {{fencing-enabled: false}}, {App}", "", "ok"),
         ["disabled"] = ($"{Three}, {App}", "{at: 20s, config: {disable: app}}", "ok"),
+        ["expired failure after a failed probe"] = (
+            $"{Three}, resources: [{{{OnN1}, meta: {{failure-timeout: 30s}}}}]",
+            "{at: 20s, for: 10s, unmanage: app}, "
+            + "{at: 21s, for: 9500ms, fail-resource: {id: app, node: n1, action: monitor, rc: 1}}",
+            "ok"),
         ["tied to a node"] = ($"{Pair}, resources: [{{{OnN1}, avoid: {{n2: INFINITY}}}}]", "", "ok"),
         ["clone on some nodes"] =
             ($"{Three}, resources: [{{id: app, {Dummy}, clone: {{}}, avoid: {{n3: INFINITY}}}}]", "", "ok"),

@@ -154,7 +154,7 @@ internal sealed class AgentCalls(LocalResources resources)
     /// <summary>Ends the resource's agent call, and applies its result according to the action and the state.</summary>
     public void OnReply(LocalResource resource, AgentReply reply, Effects effects)
     {
-        resource.EndCall(reply);
+        resource.EndCall(reply, effects);
         if (resource.CallAction == AgentAction.Reload) OnReloadEnded(resource, effects);
         switch (resource.CallAction)
         {
@@ -277,7 +277,7 @@ internal sealed class AgentCalls(LocalResources resources)
         var hasStarted = AgentVerdict.Exited(reply, AgentVerdict.Success);
         if (hasStarted || resource.Definition.OnFail.Start == OnFail.Ignore)
         {
-            if (!hasStarted) resource.RecordError(AgentAction.Start, reply, ResourceBan.None);
+            if (!hasStarted) resource.RecordError(AgentAction.Start, reply, ResourceBan.None, effects);
             resources.EnterState(resource, ResourceState.Started, effects);
             return;
         }
@@ -361,7 +361,7 @@ internal sealed class AgentCalls(LocalResources resources)
         {
             // The resource may still run from an earlier incarnation, so no node may start it until the agent has
             // reported it stopped.
-            resource.RecordError(AgentAction.Monitor, reply, ResourceBan.Here);
+            resource.RecordError(AgentAction.Monitor, reply, ResourceBan.Here, effects);
             resources.ReportStatus(resource, effects);
             effects.After(Executor.TryAgainPause, new ProbeAgainDue(resource.Number, resource.StateGeneration));
         }
@@ -371,12 +371,12 @@ internal sealed class AgentCalls(LocalResources resources)
         }
         else if (ProvesAbsence(resource, reply))
         {
-            if (ban != ResourceBan.None) resource.RecordError(AgentAction.Monitor, reply, ban);
+            if (ban != ResourceBan.None) resource.RecordError(AgentAction.Monitor, reply, ban, effects);
             resources.EnterState(resource, resources.GetStateWhenAbsent(resource), effects);
         }
         else
         {
-            resource.RecordError(AgentAction.Monitor, reply, ban);
+            resource.RecordError(AgentAction.Monitor, reply, ban, effects);
             resources.EnterState(resource, ResourceState.Failed, effects);
         }
 

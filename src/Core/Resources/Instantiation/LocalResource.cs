@@ -550,7 +550,7 @@ internal sealed class LocalResource(
     }
 
     /// <summary>Marks the agent as free, and records what its reply reveals. The caller changes the state.</summary>
-    public void EndCall(AgentReply reply)
+    public void EndCall(AgentReply reply, Effects effects)
     {
         Invariant.That(CallId == reply.Id);
         CallId = 0;
@@ -558,7 +558,7 @@ internal sealed class LocalResource(
         _mayHaveRun |= CallAction == AgentAction.Start && !_isDefinitionRejected;
         _wasFoundPromoted = CallAction == AgentAction.Monitor && InstanceDefinition.IsPromotable
             && (AgentVerdict.IsPromoted(reply) || AgentVerdict.Exited(reply, AgentVerdict.FailedPromoted));
-        if (CallAction == AgentAction.Reload) EndReload(reply);
+        if (CallAction == AgentAction.Reload) EndReload(reply, effects);
         if (!AgentVerdict.Exited(reply, AgentVerdict.Success)) return;
         // A successful start clears an earlier error that was not counted as a failure.
         if (CallAction == AgentAction.Start && FailCount == 0)
@@ -676,7 +676,7 @@ internal sealed class LocalResource(
             RequiredRecovery = OnFail.Block;
         if (!_isUnstartedSinceBoot || RequiredRecovery != OnFail.Fence) return ResourceState.StopFailed;
         RequiredRecovery = OnFail.Ignore;
-        RecordError(
+        SetError(
             ResourceStatus.TruncateReason($"not started since its node was reset, but {FailureReason}"),
             LastFailedAction, ResourceBan.Here);
         return ResourceState.Stopped;
@@ -706,11 +706,20 @@ internal sealed class LocalResource(
         return shouldReload;
     }
 
-    /// <summary>Records what went wrong, without counting it as a failure.</summary>
-    public void RecordError(AgentAction action, AgentReply reply, ResourceBan ban) =>
-        RecordError(AgentVerdict.Describe(action, reply), FailedAction.FromReply(action, reply), ban);
+    public void RecordError(AgentAction action, AgentReply reply, ResourceBan ban, Effects effects) =>
+        RecordError(AgentVerdict.Describe(action, reply), FailedAction.FromReply(action, reply), ban, effects);
 
-    public void RecordError(string reason, FailedAction? failed, ResourceBan ban)
+    /// <summary>
+    /// Records what went wrong, without counting it as a failure. The counted failures then expire after this
+    /// error, unless it bans the resource, which lasts until a cleanup.
+    /// </summary>
+    public void RecordError(string reason, FailedAction? failed, ResourceBan ban, Effects effects)
+    {
+        SetError(reason, failed, ban);
+        if (ban == ResourceBan.None) ScheduleFailureExpiry(effects);
+    }
+
+    private void SetError(string reason, FailedAction? failed, ResourceBan ban)
     {
         Invariant.That(CallId == 0);
         _failureVersion++;
@@ -730,7 +739,7 @@ internal sealed class LocalResource(
     {
         Invariant.That(State != ResourceState.Unknown); // What a probe finds is no failure of this incarnation.
         FailCount = Math.Min(FailCount + 1, Score.Infinity);
-        RecordError(reason, failed, ban);
+        SetError(reason, failed, ban);
         var onFail = AgentVerdict.After(failed?.Action ?? AgentAction.Monitor, Definition.OnFail);
         // Keep the most severe recovery; OnFail is ordered by severity. Every failure implies a restart, so Restart is
         // not recorded, and a restart that was requested earlier is dropped.
@@ -842,7 +851,7 @@ internal sealed class LocalResource(
         _needsProbe |= State == ResourceState.StopFailed;
     }
 
-    private void EndReload(AgentReply reply)
+    private void EndReload(AgentReply reply, Effects effects)
     {
         var target = _reloadingTo;
         _reloadingTo = null;
@@ -860,7 +869,7 @@ internal sealed class LocalResource(
         }
         else if (State.IsRunning())
         {
-            RecordError(AgentAction.Reload, reply, ResourceBan.None);
+            RecordError(AgentAction.Reload, reply, ResourceBan.None, effects);
             RequestRestart();
         }
     }

@@ -71,7 +71,7 @@ internal static class MonitorResultHandler
         var onFail = resource.Definition.OnFail.Monitor;
         if (onFail == OnFail.Ignore)
         {
-            resource.RecordError(reason, failedAction, ResourceBan.None);
+            resource.RecordError(reason, failedAction, ResourceBan.None, effects);
             return;
         }
 

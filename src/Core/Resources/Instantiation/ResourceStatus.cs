@@ -136,10 +136,16 @@ public readonly partial record struct ResourceStatus(
     /// </summary>
     internal bool IsBeingProbed => State == ResourceState.Unknown && Failed?.Outcome != AgentOutcome.CouldNotRun;
 
-    /// <summary>Truncates a reason to <see cref="MaxReason"/> characters, without splitting a surrogate pair.</summary>
-    internal static string TruncateReason(string reason) => reason.Length <= MaxReason
-        ? reason
-        : reason[..(char.IsLowSurrogate(reason[MaxReason]) ? MaxReason - 1 : MaxReason)];
+    /// <summary>
+    /// Truncates a reason to <see cref="MaxReason"/> characters, without splitting a surrogate pair, and marks the cut.
+    /// </summary>
+    internal static string TruncateReason(string reason)
+    {
+        const string mark = "...";
+        if (reason.Length <= MaxReason) return reason;
+        var length = MaxReason - mark.Length;
+        return reason[..(char.IsLowSurrogate(reason[length]) ? length - 1 : length)] + mark;
+    }
 
     /// <summary>
     /// Validates a received status: a recovery that is more severe than a restart requires a counted failure.
