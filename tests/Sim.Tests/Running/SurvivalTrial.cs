@@ -86,8 +86,15 @@ internal sealed class SurvivalTrial
 
     private bool Runs(Resource resource) => !World.Truth.Resource(World.IndexOf(resource)).ActiveOn.IsEmpty;
 
-    private bool IsPromoted(ResourceGroup group) =>
-        !World.Truth.Promotion(World.IndexOf(group.Members[0])).ActiveOn.IsEmpty;
+    /// <summary>The primary of a database with strict replication serves only beside a standby.</summary>
+    private bool IsPromoted(ResourceGroup group)
+    {
+        var resource = group.Members[0];
+        var index = World.IndexOf(resource);
+        var isStrict = resource.IsDatabase && DatabaseSettings.FromResource(resource).Mode == ReplicationMode.Strict;
+        var lacksStandby = isStrict && World.Truth.Resource(index).ActiveOn.Count < 2;
+        return !World.Truth.Promotion(index).ActiveOn.IsEmpty && !lacksStandby;
+    }
 
     private bool Step(long end)
     {

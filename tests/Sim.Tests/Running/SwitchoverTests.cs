@@ -194,6 +194,43 @@ public sealed class SwitchoverTests
             Assert.Single(check.GetDataLoss(trial["n2"].Id)).Text);
     }
 
+    [Fact]
+    public void A_last_primary_that_a_parameter_excludes_is_named_with_its_remedy()
+    {
+        var trial = Settle("{at: 40s, for: 30s, standby: [n2, n3]},", Database + ", params: {nodes: n1 n2 n3}");
+        var situation =
+            Assert.IsAssignableFrom<IPlanningManager>(trial["n3"].Stack?.Of<IManager>()).Overview.PartialSituation;
+        var resource = situation.Configuration.Resources[0];
+        var state = Assert.IsType<DatabaseState>(situation.Databases?[0]);
+        var copies = new DatabaseCopies(
+            situation.Configuration, resource with { Parameters = [new("nodes", "n2 n3")] },
+            state with { Record = state.Record with { Holders = [] } }, situation.Members,
+            _ => ResourceState.Started, isCurrent: true);
+        Assert.Contains(
+            "on n1 is excluded by the parameter 'nodes'",
+            new ForcedPromotion(situation.Configuration, copies).ElectionObstacle);
+    }
+
+    [Theory, InlineData("strict", true), InlineData("sync", false)]
+    public void The_loss_of_the_last_standby_is_an_outage_under_strict_replication(string mode, bool isOutage)
+    {
+        var trial = Settle("{at: 40s, standby: n3},", $"{Database}, params: {{replication: {mode}}}");
+        var preview = trial.Call(trial["n3"], new PreviewCommand(OperatorAction.Standby, "n2", ""))[0];
+        var consequences = Assert.IsType<Previewed>(preview).Consequences;
+        Assert.Equal(isOutage, consequences.Any(each => each is { Kind: Consequence.Outage, IsHarmful: true }));
+
+        var losses = SurvivalTrial.LossesIn(trial.Ask(trial["n3"]).Single(each => each.Node == "n2"));
+        Assert.Equal(isOutage ? "primary of db" : "", losses);
+        Assert.Equal(losses, trial.Fail(trial["n2"], losses));
+    }
+
+    [Fact]
+    public void A_detached_copy_that_prevents_a_switchover_is_named()
+    {
+        var trial = Settle("{at: 40s, maintenance: n2}, {at: 45s, restart: {node: n2, down-for: 10m} },");
+        Assert.Contains("n2, which has detached", Preview(trial, Switch with { Node = "n3" }).Objection);
+    }
+
     private static void AssertRefused(SurvivalTrial trial, OrderGiven order, string why)
     {
         var (primary, objection) = (PrimaryOf(trial), Preview(trial, order).Objection);

@@ -39,6 +39,8 @@ internal sealed class NodeRemovalRound(
     private RemovalConsidered? _forecastRequest;
     private RemovalForeseen? _forecast;
 
+    private bool _hasCheckedDatabases;
+
     private string QuorumLossMessage =>
         $"the others would have no quorum without {Goal.Name}; bring back what 'ocf quorum' "
             + $"shows as missing, or first run: ocf node votes {Goal.Name} 0";
@@ -63,6 +65,13 @@ internal sealed class NodeRemovalRound(
         var isPresent = Context.PresentNodes.Contains(node);
         if (isPresent && !IsCheck) return MakeNodeLeave(node, effects);
 
+        if (!_hasCheckedDatabases)
+        {
+            _hasCheckedDatabases = true;
+            Remarks.AddRange(FindLostWrites(node));
+            if (HasBlockingObjection) return RoundResult.Refused;
+        }
+
         // Edit the node out of the cluster file. A check only validates the edited file; any other round commits it.
         _revisionResult ??=
             EditAndSubmit(id => new EditOutNode(id, runningFile.Content, Goal.Name), RoundResult.Blocked, effects);
@@ -72,6 +81,25 @@ internal sealed class NodeRemovalRound(
         var isChangeValidated = _revisionResult is RoundResult.Acceptable or RoundResult.Blocked;
         var shouldCheckLeave = isPresent && isChangeValidated && Remarks.TrueForAll(each => each.CanBeForced);
         return shouldCheckLeave ? CheckLeave(node, effects) : _revisionResult;
+    }
+
+    /// <summary>
+    /// In a check, objects for each database that could elect no primary without the node's copy
+    /// (scenario <c>the-only-copy-with-all-writes-is-not-removed</c>).
+    /// </summary>
+    private IEnumerable<Objection> FindLostWrites(NodeId node)
+    {
+        if (componentsForCheck?.Of<IManager>() is not IPlanningManager manager) return [];
+        if (!Cluster.Resources.Any(each => each.IsDatabase)) return [];
+        var situation = manager.Overview.PartialSituation;
+        return
+            from each in situation.Configuration.Groups
+            let copies = DatabaseCopies.Create(each, situation)
+            where copies is not null && copies.NeedsCopyOn(node)
+            select new Objection(
+                $"only the copy on {Goal.Name} is known to have all acknowledged writes of '{copies.Id}'; "
+                + "first let a standby catch up with it",
+                CanBeForced: true);
     }
 
     /// <summary>

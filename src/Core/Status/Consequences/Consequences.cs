@@ -41,7 +41,7 @@ internal static class Consequences
             yield return new(Consequence.Outage, $"run {FormatList(stopped)} on no node", IsHarmful: true);
         if (demoted.Count > 0)
             yield return new(Consequence.Outage, $"have no primary of {FormatList(demoted)}", IsHarmful: true);
-        foreach (var each in DescribeElections(dryRun)) yield return each;
+        foreach (var each in DescribeWaitingCommits(dryRun).Concat(DescribeElections(dryRun))) yield return each;
 
         // Without quorum, this site loses all tickets that it leases. With quorum, it may still hand over a ticket
         // whose resource stops.
@@ -153,6 +153,20 @@ internal static class Consequences
             yield return new(
                 Consequence.Outage,
                 $"block the kernel's DLM until the fencing of {names}; first let the cluster manage it again",
+                IsHarmful: true);
+    }
+
+    private static IEnumerable<Consequence> DescribeWaitingCommits(DryRun dryRun)
+    {
+        // The copy of a node that detaches keeps running.
+        var ids = FormatList(
+            from each in dryRun.Before.Configuration.Resources
+            where DatabaseCopies.LosesLastStrictStandby(each, dryRun.Before.Table, dryRun.After.Table)
+            where !dryRun.Before.Table.RunningOn(each.Index).Overlaps(dryRun.Detached)
+            select each.Id);
+        if (ids != "")
+            yield return new(
+                Consequence.Outage, $"acknowledge no commit of {ids}, whose strict replication needs a standby",
                 IsHarmful: true);
     }
 

@@ -237,10 +237,20 @@ internal sealed class Waits(
         Advice[] restoreAdvice = copies.Settings.HasBackups && !nodesWithoutData.IsEmpty
             ? [AdviseInquiry("if no copy has the data any more", $"ocf database restore {group.Id} latest")]
             : [];
+        var copyRemedies =
+            AdviseIncluding(forcedPromotion.ExcludedNodes, copies).Concat(nodeRemedies.SelectMany(each => each));
         return CreateWait(
             group.Id, reason,
-            [.. nodeRemedies.SelectMany(each => each).Take(WaitSummary.MaxRemedies / 2), .. restoreAdvice,
-                .. forcedPromotions]);
+            [.. copyRemedies.Take(WaitSummary.MaxRemedies / 2), .. restoreAdvice, .. forcedPromotions]);
+    }
+
+    /// <summary>Advises to let the nodes hold copies again, if there are any.</summary>
+    private IEnumerable<Advice> AdviseIncluding(NodeSet excluded, DatabaseCopies copies)
+    {
+        if (excluded.IsEmpty) yield break;
+        var names = string.Join(' ', (copies.Nodes | excluded).Select(cluster.NameOf));
+        yield return AdviseInquiry(
+            "to keep all writes", $"ocf resource update {copies.Id} '{DatabaseSettings.NodesKey}={names}'");
     }
 
     /// <summary>

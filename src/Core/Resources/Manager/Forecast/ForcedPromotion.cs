@@ -19,6 +19,9 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
     /// <summary>The nodes whose copies the election needs, and that neither run nor start.</summary>
     public NodeSet MissingNodes => FindMissingNodes(copies.RunningNodes | copies.StartingNodes);
 
+    /// <summary>The missing nodes that are in the cluster, but may hold no copy by the database's parameters.</summary>
+    public NodeSet ExcludedNodes => (MissingNodes & cluster.MemberNodes) - copies.Nodes;
+
     /// <summary>What keeps the copies from electing a primary; null if nothing does.</summary>
     public string? ElectionObstacle
     {
@@ -32,13 +35,12 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
             if (State.Record.Primary is not { Node: var lastPrimary })
                 return $"any node may have its newest data, so it waits for {FormatNodes(MissingNodes)}";
             var lastPrimaryState = copies.GetReportedCopy(lastPrimary).IsIncomplete ? "incomplete" : "missing";
+            if (ExcludedNodes.Contains(lastPrimary))
+                lastPrimaryState = $"excluded by the parameter '{DatabaseSettings.NodesKey}'";
             var substitutes = MissingNodes - lastPrimary;
             var substituteText = substitutes.IsEmpty ? "" : $"; {FormatNodes(substitutes)} could stand in for it";
-            return $"the copy of the last primary on {NameOf(lastPrimary)} is "
-                + $"{lastPrimaryState}, and those that "
-                + $"run may lack "
-                + "acknowledged writes"
-                + substituteText;
+            return $"the copy of the last primary on {NameOf(lastPrimary)} is {lastPrimaryState}, and those that run "
+                + $"may lack acknowledged writes{substituteText}";
         }
     }
 

@@ -59,8 +59,11 @@ internal static class MoveValidator
         var stuckMember = group.Members.FirstOrDefault(member => !GetNodesWithFailedStop(member).IsEmpty);
         if (stuckMember is not null && !isClone)
             return $"the stop of {stuckMember.Id} on {cluster.NameOf(GetNodesWithFailedStop(stuckMember).Lowest)} "
-                + $"has failed; see "
-                + $"'ocf why {groupId}'";
+                + $"has failed; see 'ocf why {groupId}'";
+        var detachedHosts =
+            settled.AbsentDetached.Where(each => settled.Detached.IsActiveOn(each, group.Members[0].Id));
+        if (!detachedHosts.IsEmpty)
+            return $"it runs on {cluster.NameOf(detachedHosts.Lowest)}, which has detached; start Ocf there";
         var destination = isBan ? "another node" : cluster.NameOf(node);
         return $"it cannot {(group.IsPromotable && !isBan ? "be promoted" : "start")} on {destination}; see 'ocf "
             + $"why {groupId}'";

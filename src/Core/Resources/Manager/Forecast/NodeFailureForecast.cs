@@ -74,7 +74,26 @@ internal sealed class NodeFailureForecast(
             if (commonCause is null && losses.Count % LossesExplainedPerStep == 0) yield return null;
         }
 
+        var notLost = Cluster.Groups.Where(each => !isLost[each.Index]);
+        losses.AddRange(notLost.Select(group => FindLossOfCommits(group, afterRecovery)).OfType<Loss>());
         yield return BuildResult(losses, afterRecovery);
+    }
+
+    /// <summary>
+    /// Returns the loss of a database whose primary would wait for a standby; null for any other group. To its clients
+    /// such a primary is as good as none.
+    /// </summary>
+    private Loss? FindLossOfCommits(ResourceGroup group, Situation afterRecovery)
+    {
+        var database = group.Members.FirstOrDefault(
+            each => DatabaseCopies.LosesLastStrictStandby(each, beforeFailure.Table, afterRecovery.Table));
+        if (database is null) return null;
+        const string reason = "its commits would wait, because strict replication needs a standby";
+        var hasThirdCopy = DatabaseSettings.FromResource(database).GetAllowedNodes(Cluster).Count > 2;
+        var diagnosis = hasThirdCopy
+            ? new Diagnosis(OutageCause.NoReplica, reason, "let another node run its copy")
+            : new Diagnosis(OutageCause.Constraint, reason, "add a third copy, or set 'replication=sync'");
+        return new Loss(group.Id, IsDown: false, diagnosis);
     }
 
     private NodeSurvival BuildResult(List<Loss> losses, Situation afterRecovery)

@@ -122,6 +122,16 @@ internal sealed class DatabaseCopies(
             situation.Members, getInstanceState,
             situation is { Quorate: true, IsStale: false });
 
+    /// <summary>
+    /// Whether a database with strict replication keeps a primary and loses its last standby, so that all commits wait.
+    /// </summary>
+    public static bool LosesLastStrictStandby(Resource resource, ResourceTable before, ResourceTable after) =>
+        resource.IsDatabase
+        && before.RunningOn(resource.Index).Count > 1
+        && after.RunningOn(resource.Index).Count == 1
+        && !after.In(resource.Index, ResourceState.Promoted).IsEmpty
+        && DatabaseSettings.FromResource(resource).Mode == ReplicationMode.Strict;
+
     public DatabaseSummary Summarize() => new(
         resource.Id,
         Replication: Settings.Mode.ToString().ToLowerInvariant(),
@@ -136,6 +146,14 @@ internal sealed class DatabaseCopies(
     /// <summary>Whether the primary's commits await a synchronous standby, but none of those streams.</summary>
     private bool AreCommitsBlocked => PrimaryCopy is { Rule: { IsAlone: false } rule }
         && !rule.Awaited.Any(each => GetPhase(each.Node) == CopyPhase.Streaming);
+
+    /// <summary>Whether the copies can elect a primary without a loss only if this node's copy is among them.</summary>
+    public bool NeedsCopyOn(NodeId node)
+    {
+        return CanElect(Nodes + node) && !CanElect(Nodes - node);
+
+        bool CanElect(NodeSet nodes) => Succession.FindMissingNodes(state, nodes, present: nodes).IsEmpty;
+    }
 
     /// <summary>Whether the resource's version parameter names the version of the given server location.</summary>
     public bool IsConfiguredFor(ServerPlace place) =>
