@@ -119,9 +119,10 @@ internal readonly struct BadLinkAnalyzer(Connectivity connectivity, NodeSet hear
     {
         Invariant.That(connectivity.Said.Length <= NodeSet.Capacity, connectivity.Said.Length);
         var ends = NodeSet.Empty;
-        // A heartbeat's Doubts are the peers from which its sender misses many heartbeats.
+        // A heartbeat's Doubts are the peers from which its sender misses many heartbeats. They contain the sender
+        // itself if its disk is slow, which says nothing about a link.
         foreach (var node in NodeSet.FirstNodes(connectivity.Said.Length))
-            if (connectivity.Said[node.Index].Doubts is { IsEmpty: false } lossyPeers)
+            if (connectivity.Said[node.Index].Doubts - node is { IsEmpty: false } lossyPeers)
                 ends |= lossyPeers + node;
         return ends;
     }

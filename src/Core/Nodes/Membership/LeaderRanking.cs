@@ -95,7 +95,10 @@ internal sealed class LeaderRanking(NodeSet configured)
         if (view is null || nodeView.CompareTo(view.Id) > 0) return nodeView;
         if (node == connectivity.Self) return view.Id;
         var mayHaveInstalled = isViewRecent || !connectivity.Hears.Contains(node);
-        var isMember = view.IncarnationOf(node) == heartbeat.Incarnation;
+
+        // The incarnation is zero both for a node outside the view and for one that was never heard
+        // (scenario a-cut-link-beside-slow-disks-ends-in-one-view).
+        var isMember = view.Contains(node) && view.IncarnationOf(node) == heartbeat.Incarnation;
         return mayHaveInstalled && isMember ? view.Id : nodeView;
     }
 
