@@ -20,12 +20,12 @@ public sealed class ConvergenceTests
     private const int Most = 100;
 
     private static readonly int[] Sizes = [1, 2, 1, 3];
-    private static readonly int[] AnyScore = [0, 0, 1, 100, -100, Score.MinusInfinity];
+    private static readonly int[] AnyScore = [0, 0, 0, 1, -1, 100, -100, Score.Infinity, Score.MinusInfinity];
 
     private static readonly Gen<ClusterConfiguration> AnyCluster = Gen.Select(
         Gen.Int[0, 4].Array[Sizes.Length],
-        Gen.Int[0, 5].Select(pick => AnyScore[pick]).Array[Sizes.Length * NodeCount],
-        Gen.Int[0, 9].Array[Sizes.Length],
+        Gen.Int[0, AnyScore.Length - 1].Select(pick => AnyScore[pick]).Array[Sizes.Length * NodeCount],
+        Gen.Int[0, 15].Array[Sizes.Length],
         Gen.Int[0, 9].Array[Sizes.Length],
         (clones, scores, colocations, orders) =>
         {
@@ -50,7 +50,8 @@ public sealed class ConvergenceTests
                 Sizes);
             return cluster with
             {
-                Colocations = [.. colocations.Index().Skip(1).SelectMany(each => Colocate(each.Index, each.Item))],
+                Colocations =
+                    [.. colocations.Index().Skip(1).SelectMany(each => Colocate(cluster, each.Index, each.Item))],
                 Orders = [.. orders.Index().Skip(1).SelectMany(each => Order(cluster, each.Index, each.Item))],
             };
         });
@@ -117,17 +118,20 @@ public sealed class ConvergenceTests
         var text = "";
         foreach (var group in cluster.Groups)
             text += $"{group.Id}: {group.Members.Count}, {string.Join(' ', group.Scores)}, {group.CloneOptions}\n";
-        foreach (var each in cluster.Colocations) text += $"{each.Dependent} with {each.Primary}: {each.Score}\n";
+        foreach (var each in cluster.Colocations)
+            text += $"{each.Dependent} with {each.Primary} {each.PrimaryRole}: {each.Score}\n";
         foreach (var each in cluster.Orders) text += $"{each.FirstAction} {each.First} then {each.Then}: {each.Kind}\n";
         return text;
     }
 
-    private static IEnumerable<ColocationConstraint> Colocate(int group, int choice)
+    private static IEnumerable<ColocationConstraint> Colocate(ClusterConfiguration cluster, int group, int choice)
     {
         if (choice < 5) yield break;
-        var score = choice switch { 5 => 100, 6 => Score.MinusInfinity, _ => Score.Infinity };
+        var score = choice switch { 5 => 100, 6 => Score.MinusInfinity, 7 => -100, _ => Score.Infinity };
+        var primary = cluster.Groups[choice % group];
+        var role = primary.CloneOptions is { IsPromotable: true } && choice >= 13 ? Role.Promoted : Role.Unknown;
         yield return new ColocationConstraint(
-            $"c{group}", $"g{group}", Role.Unknown, $"g{choice % group}", Role.Unknown, score, null, null, []);
+            $"c{group}", $"g{group}", Role.Unknown, primary.Id, role, score, null, null, []);
     }
 
     private static IEnumerable<OrderConstraint> Order(ClusterConfiguration cluster, int group, int choice)

@@ -13,7 +13,11 @@ namespace Ocf.Resources;
 /// <param name="Score">The score to add. Minus infinity is a ban.</param>
 /// <param name="Role">The role to which the score applies; <c>Unknown</c> for every role.</param>
 /// <param name="Reason">The cause that explanations show for this score.</param>
-internal readonly record struct DynamicScore(int Group, int Member, NodeSet Nodes, int Score, Role Role, Reason Reason);
+internal readonly record struct DynamicScore(int Group, int Member, NodeSet Nodes, int Score, Role Role, Reason Reason)
+{
+    /// <summary>Whether the score stands in for stickiness while the group is between two nodes.</summary>
+    public bool IsStickinessOfInactiveGroup => Reason.Kind == ReasonKind.None && Score < Resources.Score.Infinity;
+}
 
 /// <summary>
 /// Computes the dynamic location scores: the bans and preferences that commands, failures and lost nodes add to the

@@ -110,7 +110,7 @@ internal sealed class PlanningInput
 
     public GroupInput[] Groups { get; }
 
-    public List<DynamicScore> DynamicScores { get; } = [];
+    public List<DynamicScore> DynamicScores { get; private set; } = [];
 
     public Copy this[int resource, NodeId node] => _copies[resource * Nodes.Length + node.Index];
 
@@ -131,6 +131,27 @@ internal sealed class PlanningInput
         foreach (var (resource, node) in instances)
             changed._copies[resource * Nodes.Length + node.Index] = this[resource, node] with { PromotionScore = null };
         return changed;
+    }
+
+    /// <summary>Predicts the input after all steps of the schedule. New instances have no promotion score yet.</summary>
+    public PlanningInput After(ClusterSchedule schedule)
+    {
+        var predicted = (PlanningInput)MemberwiseClone();
+        predicted._copies = [.. _copies];
+        foreach (var resource in Model.Cluster.Resources)
+        foreach (var node in Model.Cluster.AllNodes)
+        {
+            ref var copy = ref predicted._copies[resource.Index * Nodes.Length + node.Index];
+            if (copy.State is CopyState.Blocked or CopyState.StopFailed) continue;
+            var role = new ResourceRole(resource.Index);
+            var isPromoted = schedule.GetFinalNodes(role with { IsPromoted = true }).Contains(node);
+            copy = schedule.GetFinalNodes(role).Contains(node)
+                ? new(isPromoted ? CopyState.Promoted : CopyState.Started) { PromotionScore = copy.PromotionScore }
+                : new(CopyState.Stopped);
+        }
+
+        predicted.DynamicScores = DynamicScores.FindAll(each => !each.IsStickinessOfInactiveGroup);
+        return predicted;
     }
 
     /// <summary>Whether both inputs are equal, so that the schedule of one can be reused for the other.</summary>

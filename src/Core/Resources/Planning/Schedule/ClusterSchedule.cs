@@ -101,8 +101,23 @@ internal sealed class ClusterSchedule
     public static ClusterSchedule Create(PlanningInput input)
     {
         var schedule = ComputeWithSearch(input, input.DynamicScores);
-        var bans = PromotionLoopGuard.FindBans(schedule, next => ComputeWithSearch(next, next.DynamicScores));
-        return bans.Count == 0 ? schedule : ComputeWithSearch(input, input.DynamicScores.Concat(bans).ToList());
+        var bans = MoveLoopGuard.FindBansForVanishingScores(schedule, Predict);
+        if (bans.Count > 0) return ComputeWithSearch(input, [.. input.DynamicScores, .. bans]);
+        bans = MoveLoopGuard.FindBansForFinalState(schedule, Predict);
+        if (bans.Count == 0) return schedule;
+
+        // The bans may stop a resource instead of keeping it in place. Then it moves once more, and stays there.
+        var guarded = ComputeWithSearch(input, [.. input.DynamicScores, .. bans]);
+        return bans.TrueForAll(guarded.KeepsInPlace) ? guarded : schedule;
+
+        static ClusterSchedule Predict(PlanningInput next) => ComputeWithSearch(next, next.DynamicScores);
+    }
+
+    /// <summary>Whether the role to which the ban applies stays on all nodes on which it runs now.</summary>
+    private bool KeepsInPlace(DynamicScore ban)
+    {
+        var role = new ResourceRole(Model.Groups[ban.Group].Members[0].Index, IsPromoted: ban.Role == Role.Promoted);
+        return GetFinalNodes(role).Contains(Input.RunningOn(role));
     }
 
     /// <summary>Computes a schedule, and then searches for a placement in which more of the wanted roles run.</summary>

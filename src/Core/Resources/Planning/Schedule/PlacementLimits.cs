@@ -9,7 +9,10 @@ namespace Ocf.Resources;
 /// </summary>
 /// <param name="Allowed">The nodes on which it may start.</param>
 /// <param name="Mandatory">The nodes with a score of INFINITY, as after an operator's move.</param>
-internal readonly record struct OwnPreference(NodeSet Allowed, NodeSet Mandatory)
+/// <param name="Avoided">
+/// The nodes with a finite negative score. The scores of its dependents may still draw the resource to one of them.
+/// </param>
+internal readonly record struct OwnPreference(NodeSet Allowed, NodeSet Mandatory, NodeSet Avoided)
 {
     /// <summary>
     /// Reads the preferences, indexed by resource. Call it before placement, which adds the scores of colocations.
@@ -21,17 +24,23 @@ internal readonly record struct OwnPreference(NodeSet Allowed, NodeSet Mandatory
         foreach (var instance in state.Primitives)
         {
             if (instance.Settings.TargetRole == Role.Stopped || !Placement.IsManaged(instance)) continue;
-            var (allowed, mandatory) = preferences[instance.Definition.Index];
+            var (allowed, mandatory, avoided) = preferences[instance.Definition.Index];
             foreach (var node in state.Nodes)
             {
                 var score = instance.Scores[node.Index];
-                var isCloneBanned = instance.EnclosingClone?.Scores[node.Index] < 0;
-                if (!node.IsAvailable || score < 0 || isCloneBanned) continue;
+                var lowestScore = Math.Min(score, instance.EnclosingClone?.Scores[node.Index] ?? score);
+                if (!node.IsAvailable || lowestScore <= Score.MinusInfinity) continue;
+                if (lowestScore < 0)
+                {
+                    avoided += model.GetNodeId(node);
+                    continue;
+                }
+
                 allowed += model.GetNodeId(node);
                 if (score >= Score.Infinity) mandatory += model.GetNodeId(node);
             }
 
-            preferences[instance.Definition.Index] = new OwnPreference(allowed, mandatory);
+            preferences[instance.Definition.Index] = new OwnPreference(allowed, mandatory, avoided);
         }
 
         return preferences;
@@ -89,9 +98,11 @@ internal sealed class PlacementLimits
     public bool IsPinned(ResourceRole role, NodeId node)
     {
         var preference = _schedule.GetOwnPreference(role.Resource);
-        // An instance of a globally unique clone is never moved. Nor is a role on a node where it could not start.
+        // An instance of a globally unique clone is never moved. Nor is a role that stays on a node where it could not
+        // start, because it is unmanaged or blocked. A node that the role merely avoids does not pin it
+        // (scenario a-follower-does-not-draw-its-primary-back-and-forth).
         var isUniqueCloneInstance = _model.GroupOf(role.Resource).Instance is not null;
-        if (isUniqueCloneInstance || !preference.Allowed.Contains(node)) return true;
+        if (isUniqueCloneInstance || !(preference.Allowed | preference.Avoided).Contains(node)) return true;
         // Otherwise a score of INFINITY pins the role, as after an operator's move.
         if (role.IsPromoted) return _schedule.GetPromotionPreference(role.Resource, node) >= Score.Infinity;
         return preference.Mandatory.Contains(node) && _schedule.GetFinalNodes(role).Contains(node);
