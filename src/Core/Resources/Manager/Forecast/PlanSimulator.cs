@@ -112,8 +112,13 @@ internal static class PlanSimulator
             situation.PreviousOrder?.RemoveWaitingActions(plan.Actions, isStopping: static _ => false);
             if (plan.Actions.Count == 0 && stoppedOrphans.Length == 0) break;
 
-            // Applying the batch limit costs extra rounds, so stop applying it once half of the rounds are used.
-            if (round < MaxRounds / 2) ApplyBatchLimit(situation, plan.Actions);
+            // Holding actions back costs extra rounds, so stop doing that once half of the rounds are used.
+            if (round < MaxRounds / 2)
+            {
+                DelayStartsDuringUniqueStops(situation.Configuration, plan.Actions);
+                ApplyBatchLimit(situation, plan.Actions);
+            }
+
             if (onOrphanStopped is not null) Array.ForEach(stoppedOrphans, onOrphanStopped);
             if (plan.Actions.Count > 0) onPlanned(situation, plan);
 
@@ -146,6 +151,19 @@ internal static class PlanSimulator
         orphanPlanner.RemoveStepsWaitingForOrphans();
         orphanPlanner.BreakCycle();
         return [.. orphanPlanner.GetDueOrphans()];
+    }
+
+    /// <summary>
+    /// Assumes that the starts of other resources take longer than the stops of a unique clone's instances. Each such
+    /// stop leads to a new plan, which goes on with a restart only while the start that causes it is still under way.
+    /// The forecast must list all that may stop (scenario <c>a-dry-run-lists-the-whole-restart-of-a-bundle</c>).
+    /// </summary>
+    private static void DelayStartsDuringUniqueStops(ClusterConfiguration configuration, List<PlannedAction> actions)
+    {
+        if (!actions.Exists(each => each.Action == AgentAction.Stop && IsUnique(each))) return;
+        actions.RemoveAll(each => each.Action is AgentAction.Start or AgentAction.Promote && !IsUnique(each));
+
+        bool IsUnique(PlannedAction action) => configuration.Resources[action.Resource].Instance is not null;
     }
 
     /// <summary>
