@@ -1,3 +1,5 @@
+using Ocf.Kernel;
+
 namespace Ocf.Scenarios;
 
 /// <summary>Exempts a cluster that waits for an operator to choose between two diverged histories.</summary>
@@ -31,4 +33,13 @@ internal static class DivergedHistoriesExemption
     /// operator's choice. If so, the use of the exemption is counted.
     /// </summary>
     public static bool ExcusesMissingCommonView(ITruth truth) => BlocksRecovery(truth) && truth.Exempts(Definition);
+
+    /// <summary>
+    /// Excuses, for invariant L2 (no-needless-fencing), the fencing of a node that stays out of a recovered cluster
+    /// because its disk was rolled back. The survivors cannot learn what it runs
+    /// (scenario <c>a-rolled-back-member-is-fenced-after-a-recovery</c>).
+    /// </summary>
+    public static bool ExcusesFencing(IServiceTruth truth, NodeId target) =>
+        truth.Exemptions.Quorums.WasRecovered && truth.ReplacedDisks.Contains(target) && !truth.Quorate(target)
+        && truth.NeedsOperatorToChooseHistory && truth.Exempts(Definition);
 }

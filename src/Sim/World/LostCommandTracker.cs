@@ -36,8 +36,7 @@ internal sealed class LostCommandTracker(World world)
 
     /// <summary>Whether a disable or an unmanage of the group is in force again.</summary>
     public bool IsGroupDisabledOrUnmanagedAgain(int group) =>
-        IsInForceAgain(
-            OperatorAction.Disable, node: default, group, state => GetGroupSettings(group, state).IsWanted == false)
+        IsInForceAgain(OperatorAction.Disable, node: default, group, state => IsDisabled(group, state))
         || IsInForceAgain(
             OperatorAction.Unmanage, node: default, group, state => GetGroupSettings(group, state).IsManaged == false);
 
@@ -53,6 +52,13 @@ internal sealed class LostCommandTracker(World world)
         return IsInForceAgain(
             OperatorAction.Ban, node, group, state => GetGroupSettings(group, state).Banned.Contains(node));
     }
+
+    /// <summary>
+    /// Whether the state disables the group. A resource that has since been put into a group may be disabled under its
+    /// own id (scenario <c>a-lost-enable-leaves-a-regrouped-resource-disabled</c>).
+    /// </summary>
+    private bool IsDisabled(int group, OperatorState state) => GetGroupSettings(group, state).IsWanted == false
+        || state.WordOn(world.Configuration.Groups[group].Id).IsWanted == false;
 
     /// <summary>Returns what operators have set for the group. A property is null if they have not set it.</summary>
     private GroupOverride GetGroupSettings(int group, OperatorState state)

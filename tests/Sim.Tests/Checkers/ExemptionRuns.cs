@@ -111,6 +111,7 @@ internal static class ExemptionRuns
         ["surplus-copy/unseen"] = Text($"{Trio}, properties: {{startup-fencing: false}}",
             "{at: 5s, kill: n1}, {at: 5s, crash: {node: [n2, n3], down-for: 1s}}", app: "prefer: {n1: 100}"),
         ["diverged-histories"] = "an-operator-ends-the-dispute-of-two-recoveries",
+        ["diverged-histories/fenced"] = "a-rolled-back-member-is-fenced-after-a-recovery",
         ["state-not-current/score"] = "the-last-node-of-an-unfenced-pair-promotes-after-a-confirmation",
         ["state-not-current/unseen"] = Text(
             $"nodes: [n1, n2], quorum: {{two-node: true, wait-for-all: false}}, {Switch}, "
@@ -125,6 +126,7 @@ internal static class ExemptionRuns
             "nodes: {n1: {votes: 3}, n2: {}, n3: {}}, fencing-topology: {all: [[ping, pdu]]}, "
             + "fencing: [{id: ping, agent: fence_heuristics_ping}, {id: pdu, agent: 'sim:power-switch'}]",
             "{at: 10s, unplug: n1}", app: "prefer: {n2: 100}"),
+        ["fence-loop-allowed"] = "a-slow-node-is-fenced-again-without-a-fence-loop-window",
         ["unconfirmed-fencing"] = Text(
             "nodes: [n1, n2, n3], properties: {fencing-timeout: 2s, dc-deadtime: 1ms}, "
             + "fencing: [{id: pdu, agent: 'sim:power-switch', fails: 40%}]",

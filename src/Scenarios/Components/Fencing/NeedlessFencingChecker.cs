@@ -140,6 +140,7 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
         }
         var isExempt = _lossyLink.TryExcuseFencing(entry.Target)
             || NotAdmittedExemption.ExcusesFencing(truth, _causes.Nodes, entry.Target)
+            || DivergedHistoriesExemption.ExcusesFencing(truth, entry.Target)
             || DegradedMemberExemption.ExcusesAbsence(truth, entry, decidedAt);
         if (isExempt) return null;
         return $"{requester} has {target} fenced, which is healthy and has good links, and had nothing failed";

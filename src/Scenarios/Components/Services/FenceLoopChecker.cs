@@ -18,6 +18,9 @@ internal sealed class FenceLoopChecker(IServiceTruth truth) : IChecker
     private readonly (int All, int Unconfirmed, long Since)[] _fencingCounts =
         new (int, int, long)[truth.Cluster.Nodes.Count];
 
+    // By node: when it was last fenced.
+    private readonly long[] _fencedAt = new long[truth.Cluster.Nodes.Count];
+
     // The nodes that fencing has cut off and that are not yet restored, and those of them that no device confirmed.
     private NodeSet _cutOff;
     private NodeSet _unconfirmed;
@@ -46,9 +49,12 @@ internal sealed class FenceLoopChecker(IServiceTruth truth) : IChecker
             IsExercised = true;
             ref var counts = ref _fencingCounts[node.Index];
             counts.All++;
+            var sinceLastFencing = TimeSpan.FromTicks(entries[i].Time - _fencedAt[node.Index]);
+            _fencedAt[node.Index] = entries[i].Time;
             if (counts.All <= MaxFencings) continue;
             var confirmedCount = counts.All - counts.Unconfirmed;
             if (UnconfirmedFencingExemption.Excuses(truth, confirmedCount, MaxFencings)) continue;
+            if (FenceLoopAllowedExemption.Excuses(truth, sinceLastFencing)) continue;
             return $"{truth.Cluster.NameOf(node)} is fenced {counts.All} times without a new fault";
         }
 

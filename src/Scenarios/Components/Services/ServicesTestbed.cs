@@ -69,7 +69,7 @@ internal static class ServicesTestbed
         "The return of a fenced node had it fenced again. Look at what it does between its start and the next fencing.",
         static truth => truth is IServiceTruth serviceTruth ? new FenceLoopChecker(serviceTruth) : null)
     {
-        Exemptions = [UnconfirmedFencingExemption.Definition],
+        Exemptions = [UnconfirmedFencingExemption.Definition, FenceLoopAllowedExemption.Definition],
         WhyUnknown = "no report shows whether a node had a new fault when it was fenced",
     };
 
