@@ -17,7 +17,7 @@ steps:
   - {at: 10s, reconfigure: {remove: old}}
 
 expect:
-  invariants: [true-dry-run]
+  invariants: [default, true-dry-run]
   always:
     - {id: nobody-is-fenced, that: "not fenced(any)"}
   eventually:

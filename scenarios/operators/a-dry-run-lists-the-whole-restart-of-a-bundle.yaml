@@ -2,7 +2,7 @@
 ocf: 1
 name: a-dry-run-lists-the-whole-restart-of-a-bundle
 summary: A bundle is ordered after a clone, and runs on while that is disabled. Enabling the clone restarts the bundle, as the dry run says.
-tags: [operators, bundle]
+tags: [operator, bundle]
 seeds: 1..50
 limit: 3m
 
@@ -24,6 +24,8 @@ steps:
   - {at: 7s, id: pause, for: 10s, config: {disable: base}}
 
 expect:
+  always:
+    - {id: nobody-is-fenced, that: "not fenced(any)"}
   eventually:
     - {id: rests, that: "done(pause) and stable and active(base) == 2", after: pause, within: 30s, hold: 5s}
   sometimes:

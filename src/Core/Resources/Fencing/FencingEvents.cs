@@ -166,3 +166,8 @@ internal sealed record DevicesCorrected(ClusterConfiguration? Cluster) : Event;
 
 /// <summary>A committed revision removes these lost nodes, so they may be fenced without quorum.</summary>
 internal sealed record RemovedNodesLost(NodeSet Nodes) : Event;
+
+/// <summary>
+/// A local event that lists the nodes which have announced a restart. Their absence is no reason to fence them yet.
+/// </summary>
+public sealed record RestartsAwaited(NodeSet Nodes) : Event;

@@ -44,11 +44,6 @@ internal sealed partial record AgentUnfences([Max(AgentUnfences.MaxPath)] string
 /// </summary>
 internal sealed record UnfencingLearned(string Agent) : LifeOver($"is told by a peer that {Agent} asks for unfencing");
 
-/// <summary>
-/// A local event that lists the nodes which have announced a restart. Their absence is no reason to fence them yet.
-/// </summary>
-public sealed record RestartsAwaited(NodeSet Nodes) : Event;
-
 /// <summary>The timer for this node's restart, after the members have had time to receive its announcement.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RestartDue : Alarm;

@@ -91,8 +91,7 @@ internal static class PlanSimulator
             Pending = new PendingAction?[situation.Pending.Count], LastTargets = lastTargets, PromotionScores = scores,
             IsRegrouping = false, Orphans = [.. situation.Orphans.Where(each => !each.IsBusy)],
         };
-        // True while the last plan is still being followed. Its schedule has then already put the next actions into
-        // plan.Actions, and no new plan is needed.
+        // True while the last plan is still being followed, so that plan.Actions already has the next actions.
         var isOnSchedule = false;
         for (var round = 0; round < MaxRounds; round++)
         {
@@ -113,12 +112,7 @@ internal static class PlanSimulator
             if (plan.Actions.Count == 0 && stoppedOrphans.Length == 0) break;
 
             // Holding actions back costs extra rounds, so stop doing that once half of the rounds are used.
-            if (round < MaxRounds / 2)
-            {
-                DelayStartsDuringUniqueStops(situation.Configuration, plan.Actions);
-                ApplyBatchLimit(situation, plan.Actions);
-            }
-
+            if (round < MaxRounds / 2) HoldBackActions(situation, plan.Actions);
             if (onOrphanStopped is not null) Array.ForEach(stoppedOrphans, onOrphanStopped);
             if (plan.Actions.Count > 0) onPlanned(situation, plan);
 
@@ -151,6 +145,13 @@ internal static class PlanSimulator
         orphanPlanner.RemoveStepsWaitingForOrphans();
         orphanPlanner.BreakCycle();
         return [.. orphanPlanner.GetDueOrphans()];
+    }
+
+    /// <summary>Removes the due actions that would end later than the others, where that changes the plan.</summary>
+    private static void HoldBackActions(in Situation situation, List<PlannedAction> actions)
+    {
+        DelayStartsDuringUniqueStops(situation.Configuration, actions);
+        ApplyBatchLimit(situation, actions);
     }
 
     /// <summary>

@@ -133,8 +133,10 @@ internal sealed class PlanningInput
         return changed;
     }
 
-    /// <summary>Predicts the input after all steps of the schedule. New instances have no promotion score yet.</summary>
-    public PlanningInput After(ClusterSchedule schedule)
+    /// <summary>
+    /// Predicts the input once each role runs on the given nodes. New instances have no promotion score yet.
+    /// </summary>
+    public PlanningInput WithPlacement(Func<ResourceRole, NodeSet> getNodes)
     {
         var predicted = (PlanningInput)MemberwiseClone();
         predicted._copies = [.. _copies];
@@ -144,8 +146,8 @@ internal sealed class PlanningInput
             ref var copy = ref predicted._copies[resource.Index * Nodes.Length + node.Index];
             if (copy.State is CopyState.Blocked or CopyState.StopFailed) continue;
             var role = new ResourceRole(resource.Index);
-            var isPromoted = schedule.GetFinalNodes(role with { IsPromoted = true }).Contains(node);
-            copy = schedule.GetFinalNodes(role).Contains(node)
+            var isPromoted = getNodes(role with { IsPromoted = true }).Contains(node);
+            copy = getNodes(role).Contains(node)
                 ? new(isPromoted ? CopyState.Promoted : CopyState.Started) { PromotionScore = copy.PromotionScore }
                 : new(CopyState.Stopped);
         }

@@ -102,13 +102,16 @@ internal sealed class ClusterSchedule
     {
         var schedule = ComputeWithSearch(input, input.DynamicScores);
         var bans = MoveLoopGuard.FindBansForVanishingScores(schedule, Predict);
-        if (bans.Count > 0) return ComputeWithSearch(input, [.. input.DynamicScores, .. bans]);
+        if (bans.Count > 0) return ComputeWith(bans);
         bans = MoveLoopGuard.FindBansForFinalState(schedule, Predict);
         if (bans.Count == 0) return schedule;
 
         // The bans may stop a resource instead of keeping it in place. Then it moves once more, and stays there.
-        var guarded = ComputeWithSearch(input, [.. input.DynamicScores, .. bans]);
+        var guarded = ComputeWith(bans);
         return bans.TrueForAll(guarded.KeepsInPlace) ? guarded : schedule;
+
+        ClusterSchedule ComputeWith(List<DynamicScore> additionalScores) =>
+            ComputeWithSearch(input, input.DynamicScores.Concat(additionalScores).ToList());
 
         static ClusterSchedule Predict(PlanningInput next) => ComputeWithSearch(next, next.DynamicScores);
     }

@@ -14,8 +14,8 @@ namespace Ocf.Resources;
 /// <item>The move restarts an instance of a promotable clone, which has no promotion score meanwhile. If that score was
 /// the reason for the move, the resource is moved back, and then the score returns
 /// (scenario <c>a-move-does-not-restart-the-instance-whose-score-it-needs</c>).</item>
-/// <item>The resource takes its stickiness along. Pacemaker's rules drop the preferences of a dependent that would leave
-/// its primary no node, so a higher score on a node can bring in a preference that drives the primary away from it
+/// <item>The resource takes its stickiness along. Pacemaker's rules drop the preferences of a dependent that would
+/// leave its primary no node, so a higher score on a node can bring in a preference that drives the primary away
 /// (scenario <c>stickiness-does-not-drive-a-resource-back-and-forth</c>).</item>
 /// </list>
 /// A component is a set of resources that groups and constraints connect.
@@ -35,8 +35,7 @@ internal static class MoveLoopGuard
         var stopsOfScoredInstances = Array.FindAll(
             schedule.Steps,
             step => step is { Resource: >= 0, Action: AgentAction.Stop }
-                && input[step.Resource, step.Node] is
-                    { PromotionScore: not null, State: CopyState.Started or CopyState.Promoted });
+                && IsRunningWithScore(input[step.Resource, step.Node]));
 
         // If such an instance ends up promoted on the same node, it is being restarted.
         var restartedClones = stopsOfScoredInstances
@@ -49,6 +48,9 @@ internal static class MoveLoopGuard
         var inputDuringRestart =
             input.WithoutPromotionScores(stopsOfScoredInstances.Select(stop => (stop.Resource, stop.Node)));
         return BanRevertedMoves(restartedClones, schedule, computeSchedule(inputDuringRestart));
+
+        static bool IsRunningWithScore(Copy copy) =>
+            copy is { PromotionScore: not null, State: CopyState.Started or CopyState.Promoted };
     }
 
     /// <summary>
@@ -62,12 +64,14 @@ internal static class MoveLoopGuard
             .Select(stop => stop.Role.Resource)
             .ToList();
         if (displacedResources.Count == 0) return [];
-        return BanRevertedMoves(displacedResources, schedule, computeSchedule(schedule.Input.After(schedule)));
+
+        var finalInput = schedule.Input.WithPlacement(schedule.GetFinalNodes);
+        return BanRevertedMoves(displacedResources, schedule, computeSchedule(finalInput));
     }
 
     /// <summary>
-    /// Whether the schedule takes a healthy role off a node that could still run it. A group that is related to no other
-    /// has a plain order of nodes, which its stickiness only confirms.
+    /// Whether the schedule takes a healthy role off a node that could still run it. A group that is related to no
+    /// other has a plain order of nodes, which its stickiness only confirms.
     /// </summary>
     private static bool MayBeMovedBack(ResourceRole role, NodeId node, ClusterSchedule schedule)
     {
@@ -108,8 +112,8 @@ internal static class MoveLoopGuard
     }
 
     /// <summary>
-    /// If this schedule moves the role but the next schedule would have it where it runs now, returns all nodes that the
-    /// next schedule does not give to the role. Banning the role from them prevents the move. Otherwise returns null.
+    /// If this schedule moves the role but the next schedule would have it where it runs now, returns all nodes that
+    /// the next schedule does not give to the role. Banning it from them prevents the move. Otherwise returns null.
     /// </summary>
     private static NodeSet? FindNodesToBan(ResourceRole role, ClusterSchedule schedule, ClusterSchedule nextSchedule)
     {
