@@ -99,9 +99,9 @@ internal static class RevertedFixes
                 Breaks = ["S3b"],
                 Needs = run => run.Cluster.Quorum.TwoNode && Plays(run, "group-member", "quorum-members"),
             },
-        new("a-restart-for-unfencing-is-not-awaited", "fencing", "Resources/Manager/Observing/FencingGracePeriod.cs",
-            "_restarting = awaited.Nodes;",
-            "_restarting = ON ? NodeSet.Empty : awaited.Nodes;",
+        new("a-restart-for-unfencing-is-not-awaited", "fencing", "Resources/Fencing/Unfencing/AwaitedRestarts.cs",
+            "effects.Raise(new RestartsAwaited(nodes));",
+            "effects.Raise(new RestartsAwaited(ON ? NodeSet.Empty : nodes));",
             "A node is fenced again for the restart that unfencing needs.") { Breaks = ["L6"], Needs = LeavesPower },
     ];
 

@@ -157,9 +157,18 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     private void OnConnectivityChanged(Instant now, Connectivity connectivity)
     {
         RecordLostContact(now, (_connectivity?.Reachable ?? NodeSet.Empty) - connectivity.Reachable);
+        RecordLostContact(now, FindPeersInNewerView(connectivity));
         _connectivity = connectivity;
         RecordLinkHealth(now);
     }
+
+    /// <summary>
+    /// Returns the peers that have gone on to a newer view. They renew no lease, so this node may be reset while it
+    /// still hears them (scenario <c>a-cut-link-beside-a-lossy-node-resets-no-node-a-third-time</c>).
+    /// </summary>
+    private NodeSet FindPeersInNewerView(Connectivity connectivity) => _quorumDecision is { View.Id: var viewId }
+        ? connectivity.Hears.Where(peer => ViewId.FromPacked(connectivity.Said[peer.Index].Beacon).Epoch > viewId.Epoch)
+        : NodeSet.Empty;
 
     /// <summary>
     /// Restores the probation at startup. It writes nothing, so that the liveness component knows which peers to ignore
