@@ -59,6 +59,13 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
     private static readonly TimeSpan MaxFenceCallLateness = TimeSpan.FromMinutes(2);
 
     private static readonly TimeSpan QuorumWaitTimeout = TimeSpan.FromSeconds(30);
+
+    /// <summary>
+    /// How long a restart waits for acknowledgements. The peers that have acknowledged wait for 30 s, which must also
+    /// cover the restart itself.
+    /// </summary>
+    private static readonly TimeSpan AcknowledgementTimeout = TimeSpan.FromSeconds(20);
+
     private static readonly TimeSpan MinRestartDelay = TimeSpan.FromMilliseconds(200);
 
     private readonly NodeId _self;
@@ -234,7 +241,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
                 _acknowledgedBy += input.From;
                 break;
             case RestartDue when input.Now < _restartDeadline && IsAcknowledgementMissing:
-                effects.After(RestartDelay, new RestartDue());
+                RepeatAnnouncement(effects);
                 break;
             case RestartOverdue overdue:
                 _awaitedRestarts.OnRestartTimedOut(overdue, effects);
@@ -425,7 +432,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
         {
             case (PowerAction.On, PowerOutcome.On):
                 // The unfencing has succeeded.
-                _restartDeadline = now + QuorumWaitTimeout;
+                _restartDeadline = now + AcknowledgementTimeout;
                 OnUnfenced(effects);
                 return;
             case (PowerAction.Check, PowerOutcome.Off) when previousAccess == StorageAccess.Open:
@@ -492,6 +499,17 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
     {
         if (TryAnnounceRestart(effects)) effects.After(RestartDelay, new RestartDue());
         else effects.Raise(restartEvent);
+    }
+
+    /// <summary>
+    /// Announces the restart again to the members that have not acknowledged it. A message to a peer that is out of
+    /// contact is dropped (scenario <c>a-restart-is-announced-again-to-a-member-that-was-out-of-reach</c>).
+    /// </summary>
+    private void RepeatAnnouncement(Effects effects)
+    {
+        Invariant.That(_view is not null);
+        effects.Send(_view.Nodes - _self - _acknowledgedBy, new StorageRestart(_view.IncarnationOf(_self)));
+        effects.After(RestartDelay, new RestartDue());
     }
 
     /// <summary>Announces the restart. Returns false if there is no view, or its protocol level is too old.</summary>
