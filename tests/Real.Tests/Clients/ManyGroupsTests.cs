@@ -53,6 +53,13 @@ public sealed class ManyGroupsTests(ITestOutputHelper output) : ChangingCluster
         output.WriteLine($"all have left after {time.Elapsed}");
     }
 
+    /// <summary>
+    /// Limits the young generation to 4 MB. The working set includes its garbage, which would otherwise vary by 16 MB
+    /// with the timing of the collections.
+    /// </summary>
+    private protected override OcfProgram StartDaemon(DirectoryInfo folder, string[] arguments) => new(
+        "env", folder, ["DOTNET_GCgen0size=400000", "DOTNET_GCgen0MaxBudget=400000", OcfProgram.Tested, .. arguments]);
+
     private static async Task<Group> JoinAsync(Cluster cluster, int number)
     {
         var group = await cluster.JoinAsync($"g{number}");

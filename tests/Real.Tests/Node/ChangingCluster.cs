@@ -82,9 +82,12 @@ public abstract class ChangingCluster : IDisposable
             "--socket", Folder.At(node + ".sock"), "--agents", "ocf", "--fence-agents", "../fence",
         ];
         Nodes[node] = Lab is null
-            ? new OcfProgram(folder, run)
+            ? StartDaemon(folder, run)
             : new OcfProgram("ip", folder, [.. Lab.Plug(node), OcfProgram.Tested, .. run]);
     }
+
+    private protected virtual OcfProgram StartDaemon(DirectoryInfo folder, string[] arguments) =>
+        new(folder, arguments);
 
     /// <summary>Makes the two changes that replace the key, and deletes the old one. Returns the new file.</summary>
     private protected async Task<string> ReplaceKeyAsync(string text)
