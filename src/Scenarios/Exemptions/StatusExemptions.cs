@@ -19,6 +19,7 @@ internal static class StatusExemptions
         if (CommandInDoubtExemption.Covers(truth, answer)) yield return CommandInDoubtExemption.Definition;
         if (UnheardDeviceExemption.Covers(truth, answer)) yield return UnheardDeviceExemption.Definition;
         if (UnheardNodeExemption.Covers(truth, answer)) yield return UnheardNodeExemption.Definition;
+        if (LossyMemberExemption.Covers(truth, answer)) yield return LossyMemberExemption.Definition;
 
         // The remaining exemptions apply only to facts about a resource.
         var isAboutResource = answer.Resource >= 0;
@@ -35,5 +36,7 @@ internal static class StatusExemptions
 /// <param name="Resource">The index of the resource that the fact is about; negative for none.</param>
 /// <param name="Absent">The nodes outside the view of the node that was asked.</param>
 /// <param name="HasAbandonedFenceCall">Whether a fence device is working on a call for which no node waits.</param>
+/// <param name="Reported">The value that the queried node has given.</param>
 internal sealed record StatusAnswer(
-    string Fact, NodeId? Node, int Resource, ClusterSnapshot Snapshot, NodeSet Absent, bool HasAbandonedFenceCall);
+    string Fact, NodeId? Node, int Resource, ClusterSnapshot Snapshot, NodeSet Absent, bool HasAbandonedFenceCall,
+    NodeId QueriedNode, object Reported);

@@ -185,6 +185,8 @@ internal static class ExemptionRuns
             "{at: 5s, power-off: [n2, n3]}, {at: 10s, upgrade: n1}, {at: 11s, kill: {node: n1, down-for: 1s}}, "
             + "{at: 40s, recover: n1}, " + Later)
             + "\nprotocol-levels: {from: 2, to: 3}",
+        ["before-level-3/no-recovery"] = "a-founder-that-dies-at-once-has-no-vote-at-level-2",
+        ["lossy-member"] = "a-status-lags-behind-beside-a-lossy-member",
         ["unclear-core"] = Text(Trio, "{at: 5s, link: {from: all, loss: 99%}}"),
         ["missed-change"] = Text($"nodes: [n1, n2, n3, n4], {Switch}",
             "{at: 5s, reconfigure: {without: [n4]}}, {when: change(n1) == 1, power-off: all}, "

@@ -72,7 +72,7 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth w
             IsExercised = true;
             var hasWaitingPlan = snapshot.Details.Waits.Count > 0;
             if (MatchesTruth(query, reported, actual, hasWaitingPlan)) continue;
-            if (IsExcused(query, queriedNode, snapshot)) continue;
+            if (IsExcused(query, queriedNode, snapshot, reported)) continue;
             _violation ??=
                 $"{truth.Cluster.NameOf(queriedNode)} says that {query.Text} is {FormatValue(reported)}, and it is "
                 + $"{FormatValue(actual)}";
@@ -94,13 +94,14 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth w
     };
 
     /// <summary>Returns whether an exemption allows the node's answer to differ from the truth.</summary>
-    private bool IsExcused(FactQuery query, NodeId queriedNode, ClusterSnapshot snapshot)
+    private bool IsExcused(FactQuery query, NodeId queriedNode, ClusterSnapshot snapshot, object reported)
     {
         var members = snapshot.Details.View is { } view ? view.Nodes | view.Remotes : NodeSet.Of(queriedNode);
         // A fence device may still be working on a request that no node waits for any more.
         var hasAbandonedCall = world is { IsFenceDeviceBusy: true, IsFencingPending: false };
         var absentNodes = truth.Nodes - members;
-        var answer = new StatusAnswer(query.Name, query.Node, query.Resource, snapshot, absentNodes, hasAbandonedCall);
+        var answer = new StatusAnswer(
+            query.Name, query.Node, query.Resource, snapshot, absentNodes, hasAbandonedCall, queriedNode, reported);
         return StatusExemptions.Excuses(truth, answer);
     }
 

@@ -55,7 +55,7 @@ public static class OperatorsTestbed
         WhyUnknown = "the lab takes some of its facts from the status",
         Exemptions =
         [
-            UnheardNodeExemption.Definition, UnheardDeviceExemption.Definition,
+            UnheardNodeExemption.Definition, UnheardDeviceExemption.Definition, LossyMemberExemption.Definition,
             UnmonitoredResourceExemption.Definition, SplitPairExemption.Definition, BrokenAgentExemption.Definition,
             CommandInDoubtExemption.Definition, SwitchoverWithoutStopExemption.Definition,
         ],
