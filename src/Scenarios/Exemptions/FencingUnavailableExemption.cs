@@ -14,7 +14,8 @@ internal static class FencingUnavailableExemption
     public static Exemption Definition { get; } = new(
         "fencing-unavailable",
         "A node must first be fenced or unfenced, and cannot be. Its device is missing, is only kdump, or fails the "
-        + "requests of a member; or a heuristic forbids every member to fence. For L3 and L7, any unfenced node "
+        + "requests of a member; or a heuristic forbids every member to fence; or a status says that its watchdog is "
+        + "in doubt, after a change of the cluster file. For L3 and L7, any unfenced node "
         + "is an excuse, and for L3 also a lost node that the cluster does not fence in maintenance mode.")
     { AwaitsOperator = true };
 
@@ -26,6 +27,12 @@ internal static class FencingUnavailableExemption
         var mustBeFenced = recovery.FindNodesToFence();
         var nodesWithDevice = recovery.FindFenceableNodes(unreachableTargets: _ => NodeSet.Empty);
         if (!nodesWithDevice.Contains(mustBeFenced)) return true;
+
+        // A node that had another cluster file may have had another watchdog
+        // (scenario an-operator-confirms-a-node-whose-watchdog-is-in-doubt).
+        if (truth is IServiceTruth { Configurations.Count: > 1 } simulator
+            && mustBeFenced.Overlaps(simulator.NodesWithDoubtedWatchdog))
+            return true;
 
         // A device that leaves the power on cuts a node's storage or network, and must also unfence the node later.
         return truth.Cluster.Fencing.Any(device =>

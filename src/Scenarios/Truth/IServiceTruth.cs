@@ -77,6 +77,9 @@ internal interface IServiceTruth : IExactTruth
     /// </summary>
     bool NeedsOperatorToChooseHistory { get; }
 
+    /// <summary>The lost nodes of which a status says that their watchdog does not prove a reset.</summary>
+    NodeSet NodesWithDoubtedWatchdog => NodeSet.Empty;
+
     /// <summary>Whether the node has a sign, outside its data directory, that the cluster has been founded.</summary>
     bool HasEvidenceOfCluster(NodeId node);
 

@@ -404,6 +404,11 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
         node => !DivergenceAdviceReader.FindStoresToDrop(world, node).IsEmpty
             || DivergenceAdviceReader.SuggestsForcePromote(node));
 
+    public NodeSet NodesWithDoubtedWatchdog => Nodes.Where(lost => world.Nodes
+        .SelectMany(node => node.Stack?.Components.OfType<IFindingSource>() ?? [])
+        .SelectMany(source => source.Findings)
+        .Any(finding => finding.Code == "watchdog-cannot-fence" && finding.Subject == Cluster.NameOf(lost)));
+
     public IWitnessTruth Witness => world.Witnesses;
 
     public bool IsEnablePending(int group) => OperatorIntent.IsEnablePending(group);

@@ -186,6 +186,7 @@ internal static class ExemptionRuns
             + "{at: 40s, recover: n1}, " + Later)
             + "\nprotocol-levels: {from: 2, to: 3}",
         ["before-level-3/no-recovery"] = "a-founder-that-dies-at-once-has-no-vote-at-level-2",
+        ["fencing-unavailable/doubt"] = "an-operator-confirms-a-node-whose-watchdog-is-in-doubt",
         ["lossy-member"] = "a-status-lags-behind-beside-a-lossy-member",
         ["unclear-core"] = Text(Trio, "{at: 5s, link: {from: all, loss: 99%}}"),
         ["missed-change"] = Text($"nodes: [n1, n2, n3, n4], {Switch}",

@@ -60,7 +60,7 @@ internal sealed class HiddenOutageChecker(IServiceTruth truth) : IPeriodicChecke
             if (truth.IsAgentBroken(resource.Index)) _agentFaultyAt[resource.Index] = truth.Now;
             // An outage that began before this time should have been noticed by now.
             var noticeCutoff = truth.Now - GetTimeToNotice(group, resource).Ticks;
-            if (downSince > noticeCutoff) continue;
+            if (downSince > noticeCutoff || MayHaveRenewedLease(group, noticeCutoff)) continue;
             IsExercised = true;
             nodesReportingOk ??= truth.Nodes.Where(node => truth.HealthOn(node) == HealthLevel.Ok);
             foreach (var node in nodesReportingOk.Value)
@@ -105,6 +105,13 @@ internal sealed class HiddenOutageChecker(IServiceTruth truth) : IPeriodicChecke
     /// <summary>Returns whether another site holds a ticket that the group may need.</summary>
     private bool IsAtOtherSite(ResourceGroup group) =>
         truth.Tickets?.OtherSites.Any(site => site.IsActive && GetTickets(group).Contains(site.Ticket)) == true;
+
+    /// <summary>
+    /// Returns whether an arbiter may have restarted since that time, and so lets the lease of a lost site run anew
+    /// (scenario <c>an-arbiter-that-restarts-reports-the-lease-of-a-lost-site</c>).
+    /// </summary>
+    private bool MayHaveRenewedLease(ResourceGroup group, long time) => truth.Witness.LastFaultChangeAt > time
+        && truth.Cluster.ArbitratedTickets.Any(ticket => GetTickets(group).Contains(ticket.Id));
 
     /// <summary>Returns the tickets that the group needs, or that a group related to it by constraints needs.</summary>
     private string[] GetTickets(ResourceGroup group)
