@@ -11,14 +11,15 @@ cluster:
   nodes: [n1, n2, n3]
   fencing:
     - {id: pdu, agent: "sim:power-switch", timeout: 3s}
-    - {id: dog, agent: fence_watchdog, timeout: 16s, targets: [n1, n2]}
+    - {id: dog, agent: fence_watchdog, timeout: 16s}
   resources:
     - {id: app, agent: "ocf:heartbeat:Dummy", prefer: {n3: 100}}
 
 steps:
-  - {at: 10s, for: 30s, fail-device: {device: pdu}}
-  - {at: 11s, power-off: n3}
-  - {at: 20s, reconfigure: {fencing: [{id: pdu, targets: [n1]}, {id: dog, targets: [n1, n2, n3]}]}}
+  - {at: 5s, for: 25s, reconfigure: {fencing: [{id: dog, targets: []}]}}
+  - {at: 15s, for: 35s, fail-device: {device: pdu}}
+  - {at: 20s, power-off: n3}
+  - {at: 40s, reconfigure: {fencing: [{id: pdu, targets: [n1]}]}}
 
 expect:
   always:
@@ -26,4 +27,4 @@ expect:
   eventually:
     - {id: starts, that: "running(app)", within: 9s}
   sometimes:
-    - {id: waits, that: "change(n1) == 1 and not running(app)", from: 50s}
+    - {id: waits, that: "change(n1) == 3 and not running(app)", from: 60s}
