@@ -14,12 +14,17 @@ public sealed partial record LeaseAsked(ViewId View, ulong Number) : Message
 {
     /// <summary>The protocol level since which members understand it.</summary>
     public const int Level = FeatureLevel.WatchdogLeases;
+
+    internal override bool MayOvertake => true;
 }
 
 /// <summary>Grants a requested lease. Only a member of the same view sends it.</summary>
 [Wire(15, 1), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed partial record LeaseGranted(ViewId View, ulong Number) : Message;
+public sealed partial record LeaseGranted(ViewId View, ulong Number) : Message
+{
+    internal override bool MayOvertake => true;
+}
 
 /// <summary>Asks a member to reset itself, when it must be fenced and its only device is its watchdog.</summary>
 /// <param name="Life">The incarnation that is to be reset. Any other incarnation ignores the message.</param>
@@ -50,6 +55,12 @@ internal sealed partial record ArmedBoot(
     [Max(255)] string Boot, WatchdogTerms Terms, [Max(4096)] string File, [Max(4096)] string Disk) : Record
 {
     private const string FileParameter = "device";
+
+    /// <summary>
+    /// Requests and grants of leases say nothing about this record, so they do not wait for it. A peer's watchdog is
+    /// running meanwhile (scenario <c>slow-disks-do-not-reset-a-bare-majority-again-and-again</c>).
+    /// </summary>
+    internal override bool MayBeOvertaken => true;
 
     public static ArmedBoot Create(string boot, FencingDevice? device) =>
         new(boot, WatchdogTerms.FromDevice(device), GetParameter(device, FileParameter), GetParameter(device, "disk"));
