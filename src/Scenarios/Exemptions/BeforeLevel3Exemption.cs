@@ -5,25 +5,16 @@ namespace Ocf.Scenarios;
 
 /// <summary>Exempts violations that protocol level 2 has no means to prevent.</summary>
 /// <remarks>
-/// Each method tests for one of the four gaps that the definition lists. Every <c>FeatureLevel</c> named below is
+/// Each method tests for one of the three gaps that the definition lists. Every <c>FeatureLevel</c> named below is
 /// level 3. <c>truth.Exempts</c> comes last in each condition, because it counts the exemption as used.
 /// </remarks>
 internal static class BeforeLevel3Exemption
 {
     public static Exemption Definition { get; } = new(
         "before-level-3",
-        "A node speaks protocol level 2, which has four gaps. A node with a new disk may reuse the number of a "
-        + "process group's primary. A coordinator cannot wait for a rebooted node's transient attributes to end. A "
-        + "recovery may raise the protocol level beyond what a lost node supports. And several survivors cannot "
-        + "recover together, so they wait for a node that cannot start if `empty-disks` leaves them no quorum.");
-
-    /// <summary>
-    /// Excuses, for invariant L1 (converges), a core that lacks quorum for its empty disks and cannot be recovered
-    /// (scenario <c>a-founder-that-dies-at-once-has-no-vote-at-level-2</c>).
-    /// </summary>
-    public static bool ExcusesMissingRecovery(ITruth truth, NodeSet core) =>
-        truth.ViewOf(core.Lowest) is { Level: < FeatureLevel.Generations, Members.Count: > 1 }
-        && EmptyDisksExemption.Covers(truth, core) && truth.Exempts(Definition);
+        "A node speaks protocol level 2, which has three gaps. A node with a new disk may reuse the number of a "
+        + "process group's primary. A coordinator cannot wait for a rebooted node's transient attributes to end. And a "
+        + "recovery may raise the protocol level beyond what a lost node supports.");
 
     /// <summary>
     /// Excuses, for invariant S3b (group-quorum), that two primaries of a process group got the same number. A

@@ -20,10 +20,9 @@ internal static class EmptyDisksExemption
     { AwaitsOperator = true };
 
     /// <summary>Excuses a core that has formed one view but has no quorum.</summary>
-    public static bool Excuses(ITruth truth, NodeSet core) => Covers(truth, core) && truth.Exempts(Definition);
-
-    public static bool Covers(ITruth truth, NodeSet core) =>
-        LacksQuorumFromNodesWithData(truth, core, countedNodes: core) || NeedsFirstJoin(truth, core);
+    public static bool Excuses(ITruth truth, NodeSet core) =>
+        (LacksQuorumFromNodesWithData(truth, core, countedNodes: core) || NeedsFirstJoin(truth, core))
+        && truth.Exempts(Definition);
 
     /// <summary>Excuses a core that has not formed one view, because some of its nodes wait outside the view.</summary>
     public static bool ExcusesAbsence(ITruth truth, NodeSet core, NodeSet degraded) =>
@@ -110,7 +109,7 @@ internal static class EmptyDisksExemption
 
     /// <summary>
     /// Returns whether the node's store still counts as empty. That is so even if the node has had quorum, if it died
-    /// before it had stored that (scenario <c>a-founder-that-dies-at-once-has-no-vote-at-level-2</c>).
+    /// before it had stored that.
     /// </summary>
     private static bool IsNewcomerCatchingUp(ITruth truth, NodeId node) =>
         truth.ViewOf(node)?.Newcomers.Contains(node) == true && truth.Exemptions.ReplicaLag.MayBeBehind(node);

@@ -15,8 +15,9 @@ internal static class FencingUnavailableExemption
         "fencing-unavailable",
         "A node must first be fenced or unfenced, and cannot be. Its device is missing, is only kdump, or fails the "
         + "requests of a member; or a heuristic forbids every member to fence; or a status says that its watchdog is "
-        + "in doubt, after a change of the cluster file. For L3 and L7, any unfenced node "
-        + "is an excuse, and for L3 also a lost node that the cluster does not fence in maintenance mode.")
+        + "in doubt, after a change of the cluster file or for a remote node below level 6. For L3 and L7, any "
+        + "unfenced node is an excuse, and for L3 also a lost node that the cluster does not fence in maintenance "
+        + "mode.")
     { AwaitsOperator = true };
 
     /// <summary>Returns whether a node that must first be fenced or unfenced has no device, or a failing one.</summary>
@@ -27,12 +28,7 @@ internal static class FencingUnavailableExemption
         var mustBeFenced = recovery.FindNodesToFence();
         var nodesWithDevice = recovery.FindFenceableNodes(unreachableTargets: _ => NodeSet.Empty);
         if (!nodesWithDevice.Contains(mustBeFenced)) return true;
-
-        // A node that had another cluster file may have had another watchdog
-        // (scenario an-operator-confirms-a-node-whose-watchdog-is-in-doubt).
-        if (truth is IServiceTruth { Configurations.Count: > 1 } simulator
-            && mustBeFenced.Overlaps(simulator.NodesWithDoubtedWatchdog))
-            return true;
+        if (mustBeFenced.Overlaps(FindNodesInDoubt(recovery))) return true;
 
         // A device that leaves the power on cuts a node's storage or network, and must also unfence the node later.
         return truth.Cluster.Fencing.Any(device =>
@@ -67,6 +63,19 @@ internal static class FencingUnavailableExemption
         var unclean = (site.Cluster.AllNodes - site.RemovedNodes)
             .Where(node => !site.Quorate(node) && !site.Fenced(node) && !site.IsLetGo(node));
         return !unclean.IsEmpty && truth.Exempts(Definition);
+    }
+
+    /// <summary>
+    /// Returns the lost nodes whose watchdog a status doubts for a reason. A node with another cluster file may have
+    /// had another watchdog (scenario <c>an-operator-confirms-a-node-whose-watchdog-is-in-doubt</c>). Below level 6, no
+    /// member compares the file of a remote node.
+    /// </summary>
+    private static NodeSet FindNodesInDoubt(RecoveryContext recovery)
+    {
+        if (recovery.Truth is not IServiceTruth truth) return NodeSet.Empty;
+        if (truth.Configurations.Count > 1) return truth.NodesWithDoubtedWatchdog;
+        var belowLevel6 = recovery.Core.Where(node => truth.ViewOf(node)?.Level < FeatureLevel.RemoteWatchdogs);
+        return belowLevel6.IsEmpty ? NodeSet.Empty : truth.NodesWithDoubtedWatchdog & truth.RemoteNodes;
     }
 
     /// <summary>Returns whether the device fails some member's request to fence one of the targets.</summary>

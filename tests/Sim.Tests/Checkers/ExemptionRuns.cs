@@ -185,7 +185,9 @@ internal static class ExemptionRuns
             "{at: 5s, power-off: [n2, n3]}, {at: 10s, upgrade: n1}, {at: 11s, kill: {node: n1, down-for: 1s}}, "
             + "{at: 40s, recover: n1}, " + Later)
             + "\nprotocol-levels: {from: 2, to: 3}",
-        ["before-level-3/no-recovery"] = "a-founder-that-dies-at-once-has-no-vote-at-level-2",
+        ["empty-disks/founder"] = Text(Trio,
+            "{at: 0s, disk: {node: n3, how: full}}, {when: quorate(n2), kill: {node: n2, down-for: 1s}}")
+            + "\nprotocol-levels: {from: 2, to: 6}",
         ["fencing-unavailable/doubt"] = "an-operator-confirms-a-node-whose-watchdog-is-in-doubt",
         ["lossy-member"] = "a-status-lags-behind-beside-a-lossy-member",
         ["unclear-core"] = Text(Trio, "{at: 5s, link: {from: all, loss: 99%}}"),

@@ -53,7 +53,7 @@ public static class ResourcesTestbed
         [
             UnclearCoreExemption.Definition, MissedChangeExemption.Definition, WaitsForAllExemption.Definition,
             EmptyDisksExemption.Definition, .. RecoveryExemptions.Exemptions, QuorumMovedExemption.Definition,
-            ReplicatedStateLostExemption.Definition, LeftAloneExemption.Definition, BeforeLevel3Exemption.Definition,
+            ReplicatedStateLostExemption.Definition, LeftAloneExemption.Definition,
         ],
     };
 
