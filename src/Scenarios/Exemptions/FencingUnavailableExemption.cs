@@ -15,7 +15,7 @@ internal static class FencingUnavailableExemption
         "fencing-unavailable",
         "A node must first be fenced or unfenced, and cannot be. Its device is missing, is only kdump, or fails the "
         + "requests of a member; or a heuristic forbids every member to fence; or a status says that its watchdog is "
-        + "in doubt, after a change of the cluster file or for a remote node below level 6. For L3 and L7, any "
+        + "in doubt, after a change of that watchdog or for a remote node below level 6. For L3 and L7, any "
         + "unfenced node is an excuse, and for L3 also a lost node that the cluster does not fence in maintenance "
         + "mode.")
     { AwaitsOperator = true };
@@ -66,16 +66,20 @@ internal static class FencingUnavailableExemption
     }
 
     /// <summary>
-    /// Returns the lost nodes whose watchdog a status doubts for a reason. A node with another cluster file may have
-    /// had another watchdog (scenario <c>an-operator-confirms-a-node-whose-watchdog-is-in-doubt</c>). Below level 6, no
-    /// member compares the file of a remote node.
+    /// Returns the lost nodes whose watchdog a status doubts for a reason. Either two cluster files give the node
+    /// different watchdogs (scenario <c>an-operator-confirms-a-node-whose-watchdog-is-in-doubt</c>), or it is a remote
+    /// node, whose file no member compares below level 6.
     /// </summary>
     private static NodeSet FindNodesInDoubt(RecoveryContext recovery)
     {
         if (recovery.Truth is not IServiceTruth truth) return NodeSet.Empty;
-        if (truth.Configurations.Count > 1) return truth.NodesWithDoubtedWatchdog;
-        var belowLevel6 = recovery.Core.Where(node => truth.ViewOf(node)?.Level < FeatureLevel.RemoteWatchdogs);
-        return belowLevel6.IsEmpty ? NodeSet.Empty : truth.NodesWithDoubtedWatchdog & truth.RemoteNodes;
+        var isBelowLevel6 =
+            !recovery.Core.Where(node => truth.ViewOf(node)?.Level < FeatureLevel.RemoteWatchdogs).IsEmpty;
+        var withReason = truth.Nodes.Where(HasChangedWatchdog) | (isBelowLevel6 ? truth.RemoteNodes : NodeSet.Empty);
+        return withReason.IsEmpty ? NodeSet.Empty : withReason & truth.NodesWithDoubtedWatchdog;
+
+        bool HasChangedWatchdog(NodeId node) =>
+            truth.Configurations.Any(file => file.GetWatchdogKey(node) != truth.Cluster.GetWatchdogKey(node));
     }
 
     /// <summary>Returns whether the device fails some member's request to fence one of the targets.</summary>

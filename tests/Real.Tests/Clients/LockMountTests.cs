@@ -21,6 +21,7 @@ public sealed class LockMountTests : IDisposable
             return struct.unpack('hhqqq', fcntl(file, call, struct.pack('hhqqq', kind, 0, start, length, 0)))
         def later(call):
             thread = threading.Thread(target=call, daemon=True); thread.start(); return thread
+        def crash(): print('crash', flush=True); input()
         def poll(file, milliseconds=60000):
             poller = select.poll(); poller.register(file, select.POLLIN)
             return sum(events for _, events in poller.poll(milliseconds))
@@ -78,7 +79,7 @@ public sealed class LockMountTests : IDisposable
     public Task Without_the_node_a_call_that_does_not_wait_fails() => RunAsync("""
         held, other = make('a/f'), make('a/g')
         flock(held, LOCK_EX)
-        print('crash', flush=True)
+        crash()
         assert poll(held) == select.POLLERR
         assert error(flock, other, LOCK_EX | LOCK_NB) == ENOLCK
         """, "--timeout", "1");
@@ -102,12 +103,15 @@ public sealed class LockMountTests : IDisposable
         assert (sorted(os.listdir('b')), error(os.rmdir, 'b/space')) == (['f', 'space'], ENOTEMPTY)
         os.unlink('b/space/f'); os.rmdir('b/space')
 
-        print('crash', flush=True)
+        crash()
         assert poll(elsewhere) == select.POLLERR
         assert error(os.read, elsewhere, 1) == error(os.close, elsewhere) == EIO
         """, "--dlmfs", "--timeout", "25");
 
-    /// <param name="script">Python. If it prints a line, the node crashes.</param>
+    /// <param name="script">
+    /// Python. Its <c>crash()</c> returns when the node is gone. The node closes its connections one after the other,
+    /// so a call before that could still be served.
+    /// </param>
     private async Task RunAsync(string script, params string[] options)
     {
         string[] command = ["lock", "mount", "--socket", _local.Socket, .. options];
@@ -121,9 +125,15 @@ public sealed class LockMountTests : IDisposable
             using var python = Process.Start(new ProcessStartInfo("python3", ["-c", Prelude + script])
             {
                 WorkingDirectory = _folder.Path, RedirectStandardOutput = true, RedirectStandardError = true,
+                RedirectStandardInput = true,
             })!;
             using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(2));
-            if (await python.StandardOutput.ReadLineAsync(timeout.Token) is not null) _local.Crash();
+            if (await python.StandardOutput.ReadLineAsync(timeout.Token) is not null)
+            {
+                _local.Crash();
+                await python.StandardInput.WriteLineAsync();
+            }
+
             await python.WaitForExitAsync(timeout.Token);
             Assert.True(python.ExitCode == 0, $"{await python.StandardError.ReadToEndAsync()}\n{a}\n{b}");
         }

@@ -186,7 +186,7 @@ internal static class ExemptionRuns
             + "{at: 40s, recover: n1}, " + Later)
             + "\nprotocol-levels: {from: 2, to: 3}",
         ["empty-disks/founder"] = Text(Trio,
-            "{at: 0s, disk: {node: n3, how: full}}, {when: quorate(n2), kill: {node: n2, down-for: 1s}}")
+            "{at: 0s, power-off: n3}, {when: quorate(n2), kill: {node: n2, down-for: 1s}}")
             + "\nprotocol-levels: {from: 2, to: 6}",
         ["fencing-unavailable/doubt"] = "an-operator-confirms-a-node-whose-watchdog-is-in-doubt",
         ["lossy-member"] = "a-status-lags-behind-beside-a-lossy-member",
