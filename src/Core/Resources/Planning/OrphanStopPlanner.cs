@@ -175,8 +175,8 @@ internal sealed class OrphanStopPlanner
     }
 
     /// <summary>
-    /// Whether a dependent of an orphan is still active somewhere and has no lasting obstacle, so that the orphan must
-    /// wait for it to stop.
+    /// Whether a dependent of an orphan is still active somewhere and is going to stop, so that the orphan must wait
+    /// for that.
     /// </summary>
     private bool IsStopAwaited(int resource)
     {
@@ -188,9 +188,15 @@ internal sealed class OrphanStopPlanner
         if (needsOnlyDemotion) endedNodes |= table.In(resource, ResourceState.Started);
         var hasEndedOnAllMembers = endedNodes.Contains(_situation.Members);
         if (hasEndedOnAllMembers) return false;
+
+        // A lasting obstacle may only keep the dependent from starting again
+        // (scenario a-replaced-resource-stops-after-its-user-beside-a-blocked-disk).
+        var isEndScheduled = _plan.Executor is { } executor
+            && !(executor.GetNodesAwaiting(AgentAction.Stop, resource)
+                | executor.GetNodesAwaiting(AgentAction.Demote, resource)).IsEmpty;
         var group = SchedulerModel.GetOrCreate(_situation.Configuration).GroupOf(resource);
         // IsPassing means that the group has no lasting obstacle, so its stop will come.
-        return _plan.Obstacles[group.Index].IsPassing;
+        return isEndScheduled || _plan.Obstacles[group.Index].IsPassing;
     }
 
     /// <summary>Whether nothing is planned, under way or awaited, so that no wait can end by itself.</summary>
