@@ -127,6 +127,10 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
             return isFencedByStorageDevice ? false : null;
         }
 
+        // Another partition may have fenced the member since it last checked its device
+        // (scenario a-node-without-quorum-does-not-vouch-for-its-storage).
+        if (!Details.IsQuorate) return null;
+
         // A member that knows of its fencing asks to be unfenced, and learns the result only later. So the answer is
         // yes only if the member has sent its facts, and none of its findings casts doubt on its storage.
         return FindMemberFacts(node) is not null && !snapshot.MayLackStorage(summary) ? true : null;
