@@ -39,6 +39,14 @@ internal static class CommandInDoubtExemption
         answer is { Fact: "standby", Node: { } node } && truth.MayBeStandby(node);
 
     /// <summary>
+    /// For invariant L2 (no-needless-fencing): excuses a stop in a pair without fencing, on a node whose standby may
+    /// have come back with its peer (scenario <c>a-standby-returns-with-the-peer-of-an-unfenced-pair</c>).
+    /// </summary>
+    public static bool ExcusesStop(ITruth truth, NodeId node) =>
+        truth.Cluster is { Quorum.TwoNode: true, Properties.FencingEnabled: false } && truth.MayBeStandby(node)
+        && truth.Exempts(Definition);
+
+    /// <summary>
     /// For invariant S15 (no-forbidden-start): excuses a start that violates a prohibition, such as a ban, if a later
     /// command may have replaced that prohibition.
     /// </summary>

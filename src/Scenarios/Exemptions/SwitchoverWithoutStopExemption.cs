@@ -25,8 +25,9 @@ internal static class SwitchoverWithoutStopExemption
 
     /// <summary>
     /// For invariant L10 (true-conditions): returns whether the answer concerns the promoted role of a resource that
-    /// has such a demoted primary.
+    /// has a primary whose demotion is only recorded, whether or not another instance is promoted
+    /// (scenario <c>a-primary-that-only-records-its-demotion-is-reported-as-demoted</c>).
     /// </summary>
     public static bool Covers(ITruth truth, StatusAnswer answer) =>
-        answer.Fact is "promoted" or "primary" && !truth.Promotion(answer.Resource).SwitchedOver.IsEmpty;
+        answer.Fact is "promoted" or "primary" && !truth.Promotion(answer.Resource).DemotedOnRecord.IsEmpty;
 }

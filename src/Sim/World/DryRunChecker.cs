@@ -65,6 +65,9 @@ internal sealed class DryRunChecker(World world) : IChecker
         var isLastDisturbanceTheCommand = _lastDisturbanceAt == Now && _disturbancesAtLastInstant == 1;
         var quietSince = isLastDisturbanceTheCommand ? _previousDisturbanceAt : _lastDisturbanceAt;
         quietSince = Math.Max(quietSince, _lastStreamBegunAt);
+        // The coordinator acts on a device's answer a little later
+        // (scenario a-dry-run-cannot-know-what-follows-a-fencing).
+        if (world.Truth.Fencing.Entries is [.., var lastFencing]) quietSince = Math.Max(quietSince, lastFencing.Time);
         if (Now - quietSince < QuietPeriodTicks || Coordinator is not { } coordinator) return false;
         // The coordinator must be stable, and hold no command that will expire. Its situation is the snapshot of the
         // cluster from which it plans.

@@ -189,6 +189,7 @@ internal static class ExemptionRuns
             "{at: 0s, power-off: n3}, {when: quorate(n2), kill: {node: n2, down-for: 1s}}")
             + "\nprotocol-levels: {from: 2, to: 6}",
         ["fencing-unavailable/doubt"] = "an-operator-confirms-a-node-whose-watchdog-is-in-doubt",
+        ["command-in-doubt/stop"] = "a-standby-returns-with-the-peer-of-an-unfenced-pair",
         ["lossy-member"] = "a-status-lags-behind-beside-a-lossy-member",
         ["unclear-core"] = Text(Trio, "{at: 5s, link: {from: all, loss: 99%}}"),
         ["missed-change"] = Text($"nodes: [n1, n2, n3, n4], {Switch}",

@@ -35,7 +35,7 @@ public static class FencingTestbed
         [
             LossyLinkExemption.Definition, DegradedMemberExemption.Definition, FencedOnceMoreExemption.Definition,
             WaitsForAllExemption.Definition, QuorumMovedExemption.Definition, MissedChangeExemption.Definition,
-            WeighedPlacementExemption.Definition, NotAdmittedExemption.Definition,
+            WeighedPlacementExemption.Definition, NotAdmittedExemption.Definition, CommandInDoubtExemption.Definition,
         ],
         WhyUnknown = "no report shows whether a node was well when it was fenced",
     };

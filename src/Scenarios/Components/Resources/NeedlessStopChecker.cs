@@ -133,6 +133,7 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
         foreach (var involvedNode in involvedNodes & _quorumLossInDoubt.ActiveOrRecent)
             if (_quorumLossExemptions.ExcusesStop(involvedNode))
                 return true;
+        if (CommandInDoubtExemption.ExcusesStop(truth, node)) return true;
         if (!WeighedPlacementExemption.ExcusesStop(truth, causes, influencingGroups.Append(group))) return false;
         _weighedExemptionCount++;
         return true;
