@@ -45,6 +45,10 @@ internal static class WorkloadFeature
         draft.AddWorkload(
             $"id: {id}, kind: {kind.Name}, clients: {clients}, "
             + $"think: 'exp({thinkTime})', from: 1s, until: {ScenarioDraft.WorkloadEnd}{extraOptions}");
-        if (kind.HasHistory) draft.AddClaim("history", $"id: {id}, workload: {id}, check: linearizable, per: key");
+
+        // Without startup fencing the service may run twice (exemption unseen-node), and then has no single history.
+        var mayRunTwice = kind.UsesResource && draft.GetSetting("properties", "startup-fencing") == "false";
+        if (kind.HasHistory && !mayRunTwice)
+            draft.AddClaim("history", $"id: {id}, workload: {id}, check: linearizable, per: key");
     });
 }
