@@ -54,6 +54,7 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
             typeof(RemotesWanted), typeof(NodesBarred), typeof(RestartAnnounced), typeof(Reconfigured),
             typeof(NodesDismissed), typeof(LogCaughtUp), typeof(TakeoverBegun), typeof(WitnessSeen),
             typeof(VoteGranted), typeof(PeerDiffers), typeof(PeerMisbehaved), typeof(HandoverWanted),
+            typeof(LostEpochFound),
         ],
         Raises =
         [
@@ -185,7 +186,10 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
                 _state.Apply(changed.Next);
                 return true;
             case TakeoverBegun takeover:
-                OnTakeoverBegun(takeover);
+                RequestViewAfter(takeover.Epoch);
+                return true;
+            case LostEpochFound lost:
+                RequestViewAfter(lost.Epoch);
                 return true;
             case LookDue:
                 // A timer has fired so that ReconsiderView checks the timeouts.
@@ -236,11 +240,11 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
         }
     }
 
-    /// <summary>Handles the decision of this node of a two-node cluster to continue without its peer.</summary>
-    private void OnTakeoverBegun(TakeoverBegun takeover)
+    /// <summary>Asks for a view in a higher epoch, as when one node of a pair continues without its peer.</summary>
+    private void RequestViewAfter(ulong epoch)
     {
-        _acceptor.ObserveEpoch(takeover.Epoch);
-        // The takeover needs a view in a higher epoch. No messages were lost, but this flag forces a new view.
+        _acceptor.ObserveEpoch(epoch);
+        // No messages were lost, but this flag forces a new view.
         _state.HasLostMessages = true;
     }
 

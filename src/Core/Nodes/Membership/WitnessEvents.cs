@@ -41,6 +41,12 @@ internal sealed record VoteGranted(ViewId View, ulong Identity) : Event;
 /// </summary>
 internal sealed record VoteMissed(ViewId View) : Event;
 
+/// <summary>
+/// The witness has voted in an epoch that no member remembers. It counts only a catch-up in a later view, so the
+/// members need one (scenario <c>a-reunited-pair-moves-past-the-vote-of-a-lost-disk</c>).
+/// </summary>
+internal sealed record LostEpochFound(ulong Epoch) : Event;
+
 /// <summary>Reports which witness store this node now reaches, so that the cluster can enrol it.</summary>
 /// <param name="Identity">The store's identity; zero while this node reaches none.</param>
 /// <param name="IsDegraded">True if this node reaches enough quorum disks for a vote, but not all.</param>

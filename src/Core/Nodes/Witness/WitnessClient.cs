@@ -79,7 +79,11 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
             typeof(ServicesWeighed),
         ],
         Commands = [typeof(PortClosed)],
-        Raises = [typeof(VoteGranted), typeof(VoteMissed), typeof(WitnessSeen), typeof(VoteOutlookChanged)],
+        Raises =
+        [
+            typeof(VoteGranted), typeof(VoteMissed), typeof(WitnessSeen), typeof(VoteOutlookChanged),
+            typeof(LostEpochFound),
+        ],
         Tells = [typeof(WitnessWarningChanged)],
     };
 
@@ -385,6 +389,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
             RaiseIfChanged(new WitnessSeen(link.Identity, link.IsDegraded, Links.ConfiguredAddress), effects);
         if (verdict is null || verdict.View != CurrentViewId) return;
         _lastVerdict = verdict;
+        if (IsEpochLostWithDisk(verdict.Newest)) effects.Raise(new LostEpochFound(verdict.Newest.Epoch));
 
         // The witness defers a claim while a rival may still win, so ask again soon.
         if (verdict.Outcome == VoteOutcome.Deferred)
@@ -396,6 +401,19 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         var vote = new VoteRelayed(CurrentViewId, verdict.Identity);
         effects.Send(ViewMembers - node.Self, vote);
         OnVote(vote, effects);
+    }
+
+    /// <summary>
+    /// Whether this node coordinates a view of all members, and the witness has voted for a later view that a member
+    /// may have forgotten with its disk. No other view can exist, so this one may safely move past that epoch.
+    /// </summary>
+    private bool IsEpochLostWithDisk(ViewId granted)
+    {
+        if (_view is not { } view || !_isQuorate || view.Coordinator != node.Self) return false;
+        var isLater = granted.Packed > view.Id.Packed && granted.Epoch < EpochGaps.MaxEpoch;
+        // If all members are new, the cluster was set up anew, and an operator must clear the old votes.
+        var areSomeDisksNew = !view.Newcomers.IsEmpty && view.Newcomers != view.Nodes;
+        return isLater && areSomeDisksNew && view.Nodes.Contains(node.Configuration.MemberNodes);
     }
 
     private void RaiseIfChanged(WitnessSeen seen, Effects effects)
