@@ -190,6 +190,7 @@ internal static class ExemptionRuns
             + "\nprotocol-levels: {from: 2, to: 6}",
         ["fencing-unavailable/doubt"] = "an-operator-confirms-a-node-whose-watchdog-is-in-doubt",
         ["command-in-doubt/stop"] = "a-standby-returns-with-the-peer-of-an-unfenced-pair",
+        ["removed-primary"] = "a-group-starts-afresh-when-its-only-primary-node-is-removed",
         ["lossy-member"] = "a-status-lags-behind-beside-a-lossy-member",
         ["unclear-core"] = Text(Trio, "{at: 5s, link: {from: all, loss: 99%}}"),
         ["missed-change"] = Text($"nodes: [n1, n2, n3, n4], {Switch}",

@@ -79,8 +79,8 @@ internal sealed class GroupPrimaryChecker(IServiceTruth truth) : IChecker
             if (number == primary.Number) continue;
             var areAdjacent = !primaries.Keys.Any(each => each > earlier.Number && each < later.Number);
             if (!areAdjacent) continue;
-            if (!earlier.IsContinuedBy(later.Nodes))
-                return $"has the primary {NamesOf(later)} after {NamesOf(earlier)}, which may still act";
+            if (earlier.IsContinuedBy(later.Nodes) || RemovedPrimaryExemption.Excuses(truth, other)) continue;
+            return $"has the primary {NamesOf(later)} after {NamesOf(earlier)}, which may still act";
         }
 
         return null;

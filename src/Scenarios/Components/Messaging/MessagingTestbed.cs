@@ -36,7 +36,7 @@ public static class MessagingTestbed
         "Members of a group could act in two partitions at once. Look at what each node knew of the last primary.",
         static truth => truth is IServiceTruth exact ? new GroupPrimaryChecker(exact) : null)
     {
-        Exemptions = [BeforeLevel3Exemption.Definition],
+        Exemptions = [BeforeLevel3Exemption.Definition, RemovedPrimaryExemption.Definition],
         WhyUnknown = "the reports of the nodes do not name the quorum of groups",
     };
 

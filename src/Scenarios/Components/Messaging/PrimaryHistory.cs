@@ -73,7 +73,9 @@ internal sealed class PrimaryHistory(IExactTruth truth)
     private void Record(NodeId node, GroupPrimaryFormed formed)
     {
         _lastSeenByNode[(formed.Group, node)] = (formed.Primary.Number, truth.LifeOf(node), DiskOf(node));
-        if (formed.Primary.Number > _lastFormedByGroup.GetValueOrDefault(formed.Group).Number)
+        var last = _lastFormedByGroup.GetValueOrDefault(formed.Group);
+        // A group that starts afresh after a removal may use a lower number.
+        if (formed.Primary.Number > last.Number || RemovedPrimaryExemption.Covers(truth, last))
             _lastFormedByGroup[formed.Group] = formed.Primary;
     }
 
