@@ -40,7 +40,7 @@ internal static class CommandInDoubtExemption
 
     /// <summary>
     /// For invariant L2 (no-needless-fencing): excuses a stop in a pair without fencing, on a node whose standby may
-    /// have come back with its peer (scenario <c>a-standby-returns-with-the-peer-of-an-unfenced-pair</c>).
+    /// have come back with its peer, because the command that ended it was never committed.
     /// </summary>
     public static bool ExcusesStop(ITruth truth, NodeId node) =>
         truth.Cluster is { Quorum.TwoNode: true, Properties.FencingEnabled: false } && truth.MayBeStandby(node)

@@ -189,7 +189,10 @@ internal static class ExemptionRuns
             "{at: 0s, power-off: n3}, {when: quorate(n2), kill: {node: n2, down-for: 1s}}")
             + "\nprotocol-levels: {from: 2, to: 6}",
         ["fencing-unavailable/doubt"] = "an-operator-confirms-a-node-whose-watchdog-is-in-doubt",
-        ["command-in-doubt/stop"] = "a-standby-returns-with-the-peer-of-an-unfenced-pair",
+        ["command-in-doubt/stop"] = Text(
+            "nodes: [n1, n2], quorum: {two-node: true}, properties: {fencing-enabled: false}",
+            "{at: 5s, for: 10s, standby: n2}, {at: 10s, crash: {node: n1, down-for: 20s}}, " + Later,
+            app: "clone: {}"),
         ["removed-primary"] = "a-group-starts-afresh-when-its-only-primary-node-is-removed",
         ["lossy-member"] = "a-status-lags-behind-beside-a-lossy-member",
         ["unclear-core"] = Text(Trio, "{at: 5s, link: {from: all, loss: 99%}}"),
