@@ -126,10 +126,26 @@ internal sealed class ProhibitionTracker(World world)
                 AbandonedCommits.RecordGap(logPosition.Position);
             LastCommit = new Commit(logPosition, world.Simulation.Now);
             for (var i = 0; i < _pendingChanges.Count; i++) ApplyEntry(_pendingChanges[i], LastCommit);
+            if (applied.IsFetched) CommitDeletedPromotionBans();
             _singleNodeTerm = world.Truth.Beliefs.ViewOf(node)?.Nodes.Count == 1 ? logPosition.Term : null;
         }
 
         _pendingChanges = [];
+    }
+
+    /// <summary>
+    /// Commits the deletion of each ban that the snapshot of a recovery lacks, because a snapshot has no entry for a
+    /// deletion (scenario <c>a-recovery-commits-the-end-of-a-promotion-ban</c>).
+    /// </summary>
+    private void CommitDeletedPromotionBans()
+    {
+        var remainingNames = _lastWholeState.Select(entry => AttributeName.Of(entry.Key)).ToHashSet();
+        var deletedNames = _promotionBans.Select(ban => ban.Name).Where(name => !remainingNames.Contains(name));
+        foreach (var name in deletedNames.ToList())
+        {
+            Attributes.RecordWrite(name, null, LastCommit);
+            ApplyPromotionBan(name, null, LastCommit);
+        }
     }
 
     /// <summary>Records a coordinator's request for an action, with what it believed when it first sent it.</summary>
