@@ -76,6 +76,9 @@ public sealed class NodeHost
     // The record that identifies this incarnation and the store's owner; null before the start.
     private BootRecord? _bootRecord;
 
+    // The write for which the Started events wait.
+    private long _writeAwaitedByStart;
+
     // The sequence number of the last write that was started.
     private long _lastStartedWrite;
     private int _protocolLevel;
@@ -198,9 +201,10 @@ public sealed class NodeHost
         };
 
         // Each component gets only the records that it owns.
+        _writeAwaitedByStart = _lastStartedWrite;
         foreach (var (component, ownRecords) in _routes.ByOwner(records).Index())
             EnqueueEvent(
-                component, ownRecords is null ? started : started with { Records = ownRecords }, _lastStartedWrite);
+                component, ownRecords is null ? started : started with { Records = ownRecords }, _writeAwaitedByStart);
         DrainInbox();
         if (!started.HasStoodDown) return;
 
@@ -330,14 +334,15 @@ public sealed class NodeHost
 
     /// <summary>
     /// Queues a local event for a component. For a component with <see cref="ComponentKind.HearsLate"/>, the event is
-    /// held until its cause is durable, and also waits behind earlier held events so that the order is preserved.
+    /// held until its cause is durable, and also waits behind earlier held events so that the order is preserved. An
+    /// event about the machine's state waits only behind the component's start.
     /// </summary>
     private void EnqueueEvent(int component, Event @event, long cause)
     {
         if (_routes.Kinds[component].HearsLate)
         {
-            cause = Math.Max(cause, _lastWriteAwaitedByEvents[component]);
-            _lastWriteAwaitedByEvents[component] = cause;
+            _lastWriteAwaitedByEvents[component] = Math.Max(cause, _lastWriteAwaitedByEvents[component]);
+            cause = @event.IsMachineState ? _writeAwaitedByStart : _lastWriteAwaitedByEvents[component];
             if (cause > _lastDurableWrite)
             {
                 HoldEffect(component, cause, new Effect(EffectKind.Raise, @event, To: default, Delay: default));

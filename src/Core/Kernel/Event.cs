@@ -4,7 +4,14 @@ namespace Ocf.Kernel;
 /// The base of everything that a component can receive in a step (paper 4.8.3). Events are immutable, so all receivers
 /// may share one object, and the simulator allocates almost nothing for a broadcast.
 /// </summary>
-public abstract record Event;
+public abstract record Event
+{
+    /// <summary>
+    /// Whether the event reports the machine's own state, which depends on no write. The host then delivers it ahead of
+    /// earlier events that wait for the disk.
+    /// </summary>
+    internal virtual bool IsMachineState => false;
+}
 
 /// <summary>
 /// An event sent by another node, or by a client on this node. Declared with <see cref="WireAttribute"/>.

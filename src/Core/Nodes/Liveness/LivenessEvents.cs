@@ -137,7 +137,12 @@ public sealed record PortClosed(NodeId Node) : Event;
 
 /// <summary>The interface with the address of this node has lost its carrier, or has it again.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record CarrierChanged(bool IsUp) : Event;
+public sealed record CarrierChanged(bool IsUp) : Event
+{
+    // A node must know of its lost carrier before it finds its peers silent, even while its disk stalls
+    // (scenario a-stalled-disk-does-not-hide-a-lost-carrier).
+    internal override bool IsMachineState => true;
+}
 
 /// <summary>The timer for the moment at which a peer's silence may exceed its limit.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
