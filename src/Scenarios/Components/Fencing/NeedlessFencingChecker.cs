@@ -179,7 +179,8 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
         var rivals = truth.RemoteNodes.Contains(entry.Target)
             ? (truth.Cluster.MemberNodes - entry.By).Where(IsSound)
             : NodeSet.Of(entry.Target);
-        var isOnlyRequesterQuorate = rivals.Where(truth.Quorate).IsEmpty && HasQuorumAlone(entry.By);
+        var mustRivalsLose = HasQuorumAlone(entry.By) || rivals.Where(HasMinorityOfZones) == rivals;
+        var isOnlyRequesterQuorate = rivals.Where(truth.Quorate).IsEmpty && mustRivalsLose;
         return !isOnlyRequesterQuorate && !rivals.Where(CouldFenceRequester).IsEmpty;
 
         bool IsSound(NodeId node) =>
@@ -203,6 +204,14 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
         var membersInView = truth.ViewOf(node)?.Nodes - truth.RemoteNodes;
         return truth.Cluster.Quorum.Witness is null && membersInView?.Count == 1;
     }
+
+    /// <summary>
+    /// Returns whether the node's view loses by the zones. A witness only breaks a tie, so it cannot help that view
+    /// (scenario <c>a-zone-without-a-carrier-wins-against-half-a-zone</c>).
+    /// </summary>
+    private bool HasMinorityOfZones(NodeId node) =>
+        VoteMajority.HasZones(truth.Cluster) && truth.ViewOf(node) is { } view
+        && VoteMajority.CompareToRest(view.Nodes, truth.Cluster) < 0;
 
     /// <summary>
     /// Describes a fault that the node can detect itself, and that obliges it to let a healthy peer win; null if it has
