@@ -14,7 +14,9 @@ cluster:
 steps:
   - {at: 5s, for: 4s, unplug: n1}
   - {at: 10s, for: 2s, disk: {node: n1, how: stall}}
-  - {at: 11s, for: 2s, unplug: n1}
+  - {at: 11s, id: second, unplug: n1}
 
 expect:
   always: [{id: peer-lives, that: "not fenced(n2)"}]
+  eventually: [{id: serves, that: "quorate(n2)", after: second, within: 30s, hold: 5s}]
+  sometimes: [{id: loses-the-race, that: "fenced(n1)"}]

@@ -20,3 +20,4 @@ steps:
 expect:
   always: [{id: waits, that: "not fenced(n2)", until: 26s}]
   eventually: [{id: takes-over, that: "running(app) and owner(app) == n3", after: cable, within: 20s}]
+  sometimes: [{id: fenced, that: "fenced(n2)"}]
