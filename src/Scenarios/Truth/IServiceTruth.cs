@@ -35,6 +35,9 @@ internal interface IServiceTruth : IExactTruth
     /// <summary>Whether a ticket, ban or disable has forbidden anything so far.</summary>
     bool HasProhibitions { get; }
 
+    /// <summary>Returns how many actions of the resource have failed on the node since its machine booted.</summary>
+    int CountFailures(int resource, NodeId node);
+
     /// <summary>
     /// Returns whether the move or ban with that expiry date may have expired, and whether it certainly has.
     /// </summary>

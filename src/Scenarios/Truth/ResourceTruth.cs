@@ -181,14 +181,18 @@ public sealed class ResourceTruth(int nodes)
     /// <summary>Returns whether failures keep the resource off the node during this boot.</summary>
     /// <param name="threshold">The number of failures that also bans the resource, or zero for no limit.</param>
     internal bool IsBanned(NodeId node, int boot, int threshold) => IsHopeless || _bannedInBoot[node.Index] == boot
-        || (threshold > 0 && HasFailedSince(node, boot) && _failureCountInBoot[node.Index] >= threshold);
+        || (threshold > 0 && CountFailures(node, boot) >= threshold);
+
+    /// <summary>Returns how many actions have failed on the node since that boot of its machine.</summary>
+    internal int CountFailures(NodeId node, int boot) =>
+        HasFailedSince(node, boot) ? _failureCountInBoot[node.Index] : 0;
 
     /// <summary>Records that an action has failed on the node.</summary>
     /// <param name="life">The incarnation of the node's daemon.</param>
     /// <param name="boot">The number of the machine's boot.</param>
     public void Failed(NodeId node, int life, int boot, int exitCode)
     {
-        _failureCountInBoot[node.Index] = HasFailedSince(node, boot) ? _failureCountInBoot[node.Index] + 1 : 1;
+        _failureCountInBoot[node.Index] = CountFailures(node, boot) + 1;
         // OCF's hard errors: invalid arguments, no permission, not installed.
         if (exitCode is 2 or 4 or 5) Ban(node, boot);
         FailedOn += node;

@@ -36,6 +36,9 @@ internal sealed class DryRunChecker(World world) : IChecker
     private Comparison? _comparison;
     private NodeSet _nodesWaitingForClients;
 
+    // The nodes that have given a reason why they may get no resources.
+    private NodeSet _nodesRefusingResources;
+
     // The last two instants with a disturbance, and the number of disturbances at the last one.
     private long _lastDisturbanceAt;
     private long _previousDisturbanceAt;
@@ -147,11 +150,24 @@ internal sealed class DryRunChecker(World world) : IChecker
     public void OnDaemonChanged(NodeId node, bool isRunning)
     {
         _nodesWaitingForClients -= node;
+        _nodesRefusingResources -= node;
         // During a comparison, the end of a daemon and a predicted restart are not disturbances: they may be effects of
         // the command.
         var mayBeEffectOfCommand =
             _comparison is not null && (!isRunning || _comparison.Predicted.RestartingNodes.Contains(node));
         if (!mayBeEffectOfCommand) OnDisturbed();
+    }
+
+    /// <summary>
+    /// Counts it as a disturbance when a node that has refused resources is admitted. That follows a check of its fence
+    /// device, whose time no dry run knows (scenario <c>a-dry-run-cannot-know-when-a-node-is-admitted</c>).
+    /// </summary>
+    public void OnAdmissionChanged(NodeId node, AdmissionChanged admission)
+    {
+        if (admission.Obstacle != "") _nodesRefusingResources += node;
+        if (!admission.IsAdmitted || !_nodesRefusingResources.Contains(node)) return;
+        _nodesRefusingResources -= node;
+        OnDisturbed();
     }
 
     /// <summary>

@@ -219,6 +219,9 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     public bool IsBarred(int resource, NodeId node) => Resource(resource)
         .IsBanned(node, world.Nodes[node.Index].BootCount, Cluster.Resources[resource].MigrationThreshold);
 
+    public int CountFailures(int resource, NodeId node) =>
+        Resource(resource).CountFailures(node, world.Nodes[node.Index].BootCount);
+
     public bool IsAgentBroken(int resource) => world.Nodes.Any(node => node.Agents.Faults.IsBroken(resource))
         || world.Truth.Replication(resource) is { IsBroken: true };
 

@@ -163,8 +163,20 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
         || MayBeEvacuated(node)
         || HasChangedRule(group)
         || IsHalfStarted(group, node)
+        || MayLeaveAfterRepeatedFailures(group, node)
         || truth.Cluster.Tickets
             .Any(each => group.Has(each.Resource) && (WasRevokedRecently(each) || HasLeaseExpired(each, node)));
+
+    /// <summary>
+    /// Returns whether a system service has failed so often on the node that it leaves as soon as it can, and a recent
+    /// change may have made that possible. See scenario <c>a-unit-that-kept-dying-moves-once-a-node-returns</c>.
+    /// </summary>
+    private bool MayLeaveAfterRepeatedFailures(ResourceGroup group, NodeId node)
+    {
+        var hasFailedRepeatedly = group.Members.Any(member =>
+            member.LeavesAfterRepeatedFailures && truth.CountFailures(member.Index, node) >= RepeatedFailures.Limit);
+        return hasFailedRepeatedly && MayCauseMove;
+    }
 
     /// <summary>
     /// Returns whether the ticket's lease has expired by the node's own clock. A slow node may stop its resources
