@@ -38,6 +38,9 @@ internal sealed class ProhibitionTracker(World world)
     // The bans on promoting a group on some nodes, each with the attribute that stores it.
     private readonly List<(AttributeName Name, ResourceGroup Group, NodeSet Nodes, Commit Commit)> _promotionBans = [];
 
+    // For each entry that exists according to the log: the commit that wrote it last.
+    private readonly SortedDictionary<string, Commit> _lastWriteByKey = new(StringComparer.Ordinal);
+
     // The terms of all log entries that have been applied so far.
     private readonly HashSet<ulong> _seenTerms = [];
 
@@ -126,7 +129,7 @@ internal sealed class ProhibitionTracker(World world)
                 AbandonedCommits.RecordGap(logPosition.Position);
             LastCommit = new Commit(logPosition, world.Simulation.Now);
             for (var i = 0; i < _pendingChanges.Count; i++) ApplyEntry(_pendingChanges[i], LastCommit);
-            if (applied.IsFetched) CommitDeletedPromotionBans();
+            if (applied.IsFetched) CommitDeletionsOfSnapshot();
             _singleNodeTerm = world.Truth.Beliefs.ViewOf(node)?.Nodes.Count == 1 ? logPosition.Term : null;
         }
 
@@ -134,18 +137,18 @@ internal sealed class ProhibitionTracker(World world)
     }
 
     /// <summary>
-    /// Commits the deletion of each ban that the snapshot of a recovery lacks, because a snapshot has no entry for a
-    /// deletion (scenario <c>a-recovery-commits-the-end-of-a-promotion-ban</c>).
+    /// Commits the deletion of each entry that the snapshot of a recovery lacks, because a snapshot does not list
+    /// deletions (scenario <c>a-recovery-commits-the-end-of-a-promotion-ban</c>). An entry whose write the recovery has
+    /// abandoned was never deleted, and stays on record for the exemptions.
     /// </summary>
-    private void CommitDeletedPromotionBans()
+    private void CommitDeletionsOfSnapshot()
     {
-        var remainingNames = _lastWholeState.Select(entry => AttributeName.Of(entry.Key)).ToHashSet();
-        var deletedNames = _promotionBans.Select(ban => ban.Name).Where(name => !remainingNames.Contains(name));
-        foreach (var name in deletedNames.ToList())
-        {
-            Attributes.RecordWrite(name, null, LastCommit);
-            ApplyPromotionBan(name, null, LastCommit);
-        }
+        var remainingKeys = _lastWholeState.Select(entry => entry.Key).ToHashSet();
+        var deletedKeys = _lastWriteByKey
+            .Where(each => !remainingKeys.Contains(each.Key) && !AbandonedCommits.IsAbandoned(each.Value))
+            .Select(each => each.Key);
+        foreach (var key in deletedKeys.ToList())
+            ApplyEntry(new ClusterEntry(key, Value: null, Revision: 0), LastCommit);
     }
 
     /// <summary>Records a coordinator's request for an action, with what it believed when it first sent it.</summary>
@@ -262,6 +265,8 @@ internal sealed class ProhibitionTracker(World world)
     private void ApplyEntry(ClusterEntry entry, Commit commit)
     {
         _highestRevision = Math.Max(_highestRevision, entry.Revision);
+        if (entry.Value is null) _lastWriteByKey.Remove(entry.Key);
+        else _lastWriteByKey[entry.Key] = commit;
         if (AttributeName.Of(entry.Key) is { } attribute) Attributes.RecordWrite(attribute, entry.Value, commit);
 
         // The entry "head" holds the operators' decisions about nodes, of which Emptied is the nodes that are in
