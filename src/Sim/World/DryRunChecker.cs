@@ -36,8 +36,8 @@ internal sealed class DryRunChecker(World world) : IChecker
     private Comparison? _comparison;
     private NodeSet _nodesWaitingForClients;
 
-    // The nodes that have given a reason why they may get no resources.
-    private NodeSet _nodesRefusingResources;
+    // When a node that had refused resources was last admitted; null for never.
+    private long? _lastAdmissionAt;
 
     // The last two instants with a disturbance, and the number of disturbances at the last one.
     private long _lastDisturbanceAt;
@@ -57,6 +57,8 @@ internal sealed class DryRunChecker(World world) : IChecker
     public bool IsExercised { get; private set; }
 
     private long Now => world.Simulation.Now;
+
+    private AdmissionTracker Admissions => field ??= new AdmissionTracker(world.Facts);
 
     private SimNode? Coordinator =>
         world.Nodes.FirstOrDefault(node => FindPlanningManager(node) is { IsCoordinator: true });
@@ -105,7 +107,7 @@ internal sealed class DryRunChecker(World world) : IChecker
         if (isForcedMove) answerParts[0] = answerParts[0] with { Objection = "" };
         if (!isQuiet || answerParts[0].Outcome != OperatorOutcome.Done) return;
         var predicted = new PredictedState(world, answerParts);
-        _comparison = new Comparison(sent, predicted, ComputeInputFingerprint(predicted)) { ChangedAt = Now };
+        _comparison = new Comparison(sent, Now, predicted, ComputeInputFingerprint(predicted)) { ChangedAt = Now };
     }
 
     /// <summary>Compares the command's answer with the prediction.</summary>
@@ -150,7 +152,6 @@ internal sealed class DryRunChecker(World world) : IChecker
     public void OnDaemonChanged(NodeId node, bool isRunning)
     {
         _nodesWaitingForClients -= node;
-        _nodesRefusingResources -= node;
         // During a comparison, the end of a daemon and a predicted restart are not disturbances: they may be effects of
         // the command.
         var mayBeEffectOfCommand =
@@ -158,16 +159,11 @@ internal sealed class DryRunChecker(World world) : IChecker
         if (!mayBeEffectOfCommand) OnDisturbed();
     }
 
-    /// <summary>
-    /// Counts it as a disturbance when a node that has refused resources is admitted. That follows a check of its fence
-    /// device, whose time no dry run knows (scenario <c>a-dry-run-cannot-know-when-a-node-is-admitted</c>).
-    /// </summary>
-    public void OnAdmissionChanged(NodeId node, AdmissionChanged admission)
+    public void OnAdmissionChanged(NodeId node, AdmissionChanged verdict)
     {
-        if (admission.Obstacle != "") _nodesRefusingResources += node;
-        if (!admission.IsAdmitted || !_nodesRefusingResources.Contains(node)) return;
-        _nodesRefusingResources -= node;
-        OnDisturbed();
+        ConcludeIfResultPersisted();
+        var hasEndedRefusal = Admissions.Record(node, verdict);
+        if (hasEndedRefusal) _lastAdmissionAt = Now;
     }
 
     /// <summary>
@@ -197,6 +193,7 @@ internal sealed class DryRunChecker(World world) : IChecker
     /// </summary>
     public string? Look()
     {
+        Admissions.Update();
         ConcludeIfResultPersisted();
         if (_comparison is not { Sent.IsFinished: true } comparison) return _violation;
         // While an agent acts, the state is in transit: nothing is compared, and the wait for a lasting result
@@ -300,17 +297,11 @@ internal sealed class DryRunChecker(World world) : IChecker
             Conclude(comparison, comparison.Difference);
     }
 
-    /// <summary>
-    /// Ends the comparison. A difference is a violation, unless the command has expired or the inputs have changed.
-    /// </summary>
+    /// <summary>Ends the comparison. A difference is a violation, unless it is excused.</summary>
     private void Conclude(Comparison comparison, string? difference)
     {
         _comparison = null;
-        var hasExpired =
-            world.Truth.Lifetimes.MayHaveExpired(comparison.Sent.Command.Resource, comparison.Sent.Command.Until);
-        var isDifferenceExcused = difference is not null
-            && (hasExpired || ComputeInputFingerprint(comparison.Predicted) != comparison.InputFingerprint);
-        if (isDifferenceExcused) return;
+        if (difference is not null && IsDifferenceExcused(comparison)) return;
         IsExercised = true;
         if (difference is null) return;
         _violation ??= Describe(comparison, difference);
@@ -318,11 +309,23 @@ internal sealed class DryRunChecker(World world) : IChecker
         world.Truth.ChangedAspects |= Aspect.Operators;
     }
 
+    /// <summary>Whether the command has expired, the inputs have changed, or a node was admitted meanwhile.</summary>
+    private bool IsDifferenceExcused(Comparison comparison)
+    {
+        var command = comparison.Sent.Command;
+        if (world.Truth.Lifetimes.MayHaveExpired(command.Resource, command.Until)) return true;
+        if (ComputeInputFingerprint(comparison.Predicted) != comparison.InputFingerprint) return true;
+
+        // The coordinator may not yet have known of an admission shortly before the command.
+        var wasNodeAdmitted = _lastAdmissionAt > comparison.SentAt - QuietPeriodTicks;
+        return wasNodeAdmitted && NotAdmittedExemption.ExcusesDryRun(world.Exemptions);
+    }
+
     private string Describe(Comparison comparison, string difference) =>
         $"'{CommandTimelineEntries.FormatCommand(comparison.Sent.Command, world.Configuration)}' differs from its dry "
         + $"run: {difference}";
 
-    private sealed record Comparison(SentCommand Sent, PredictedState Predicted, string InputFingerprint)
+    private sealed record Comparison(SentCommand Sent, long SentAt, PredictedState Predicted, string InputFingerprint)
     {
         /// <summary>
         /// How the actual state last differed from the prediction; null if it did not, or was in transit.

@@ -77,11 +77,12 @@ internal sealed class ProhibitionTracker(World world)
     /// <summary>The nodes with a committed standby that no operator has taken back since.</summary>
     public NodeSet CommittedStandbyNodes => _committedStandby & world.Exemptions.Commands.Standby;
 
+    /// <summary>The nodes that the bans in force cover. A ban that a recovery has abandoned is not in force.</summary>
     public NodeSet GetNodesBannedFromPromotion(int resource)
     {
         var nodes = NodeSet.Empty;
         foreach (var ban in _promotionBans)
-            if (ban.Group.Has(world.Configuration.Resources[resource].Id))
+            if (ban.Group.Has(world.Configuration.Resources[resource].Id) && !AbandonedCommits.IsAbandoned(ban.Commit))
                 nodes |= ban.Nodes;
         return nodes;
     }

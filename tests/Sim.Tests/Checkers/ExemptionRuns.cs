@@ -172,6 +172,10 @@ internal static class ExemptionRuns
         ["survivor-given-up/log"] = Text(Trio,
             "{at: 3s, power-off: n1}, {at: 10s, config: {disable: app}}, {at: 15s, power-off: [n2, n3]}, "
             + "{at: 16s, power-on: n1}, {at: 50s, recover: n1}, " + Later),
+        ["survivor-given-up/promotion-ban"] = Text(Trio,
+            "{at: 3s, power-off: n1}, {at: 10s, for: 3m, attribute: {node: n2, name: promotion-ban/db}}, "
+            + "{at: 15s, power-off: [n2, n3]}, {at: 16s, power-on: n1}, {at: 50s, recover: n1}, " + Later,
+            more: "{id: db, agent: 'ocf:pacemaker:Stateful', clone: {promotable: true}}"),
         ["before-level-3/numbering"] = Text(Pair,
             "{at: 3s, every: 4s, times: 6, disk: {node: all, how: replaced, takes: 2s}}, {at: 1m, upgrade: all}",
             workload: "{id: w, kind: quorum-members, clients: 8, keys: 8, think: exp(500ms), until: 30s}")
@@ -246,6 +250,7 @@ internal static class ExemptionRuns
         ["command-in-doubt/ban"] = Text(
             Pair, "{at: 3s, standby: n2}, {at: 5s, ban: {resource: app, node: n1, lifetime: 1h}}"),
         ["not-admitted"] = "a-primary-follows-its-address-off-an-unadmitted-node",
+        ["not-admitted/dry-run"] = "a-dry-run-cannot-know-when-a-node-is-admitted",
         ["lossy-link"] = "a-loss-of-a-quarter-may-be-seen-too-late",
         ["degraded-member"] = "the-end-of-a-healed-link-may-still-lose-its-quorum",
         ["fenced-once-more"] = "a-broken-live-migration-leaves-one-copy",

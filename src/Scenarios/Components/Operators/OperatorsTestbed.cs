@@ -37,7 +37,7 @@ public static class OperatorsTestbed
         + "forecast does not have.",
         static truth => (truth as IDryRunTruth)?.DryRuns)
     {
-        Exemptions = [OpenElectionExemption.Definition],
+        Exemptions = [OpenElectionExemption.Definition, NotAdmittedExemption.Definition],
         // Why the lab cannot judge this invariant. It holds only while nothing else disturbs the cluster ("calm").
         WhyUnknown = "no report shows whether the cluster was calm",
     };

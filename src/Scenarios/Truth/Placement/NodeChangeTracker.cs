@@ -38,10 +38,9 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
     private readonly RecentCauseTracker _arrived = new(truth.Exemptions.Settling);
     private readonly RecentCauseTracker _degraded = new(truth.Exemptions.Settling);
     private readonly RecentCauseTracker _lagging = new(truth.Exemptions.Settling);
-    private readonly RecentCauseTracker _unfenceable = new(truth.Exemptions.Settling);
     private readonly RecentCauseTracker _onProbation = new(truth.Exemptions.Settling);
-
     private readonly RecentCauseTracker _storageUnverified = new(truth.Exemptions.Settling);
+    private readonly AdmissionTracker _admissions = new(truth);
 
     // For each node, the last incarnation in which it had quorum.
     private readonly int[] _quorateIncarnation = new int[truth.Cluster.Nodes.Count];
@@ -55,9 +54,6 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
 
     // The nodes whose fence device has yet to confirm their access to storage.
     private NodeSet _awaitingStorageAnswer;
-
-    // When a fence device was last seen faulty; -1 for never.
-    private long _deviceFaultyAt = -1;
 
     /// <summary>The nodes that have been absent, degraded or without quorum, or were to be fenced.</summary>
     public NodeSet Lost => _lost.ActiveOrRecent;
@@ -81,7 +77,7 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
     public NodeSet Lagging => _lagging.ActiveOrRecent;
 
     /// <summary>The nodes that have refused resources, because they could not be fenced.</summary>
-    public NodeSet Unfenceable => _unfenceable.ActiveOrRecent;
+    public NodeSet Unfenceable => _admissions.Unfenceable;
 
     /// <summary>The nodes that have started while a device could not say whether they have their storage.</summary>
     public NodeSet StorageUnverified => _storageUnverified.ActiveOrRecent;
@@ -142,7 +138,7 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
         _arrived.RecordCauseEnded(newlyPresent | steadyAgain | healthyAgain);
         _unsteady = unsteady;
 
-        if (!truth.AreSwitchesHealthy) _deviceFaultyAt = truth.Now;
+        _admissions.Update();
         TrackStorageAnswers();
         TrackAdmissions();
         TrackLaggingNodes();
@@ -195,8 +191,7 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
             var node = truth.NewlyRaised[i].Node;
             if (truth.NewlyRaised[i].Raised is not StorageChanged { Access: var access }) continue;
             // Require a faulty device. Otherwise a node could excuse its own bug by claiming to have no answer.
-            if (access == StorageAccess.Unclear && truth.Exemptions.Settling.IsRecent(_deviceFaultyAt))
-                _awaitingStorageAnswer += node;
+            if (access == StorageAccess.Unclear && _admissions.WasDeviceFaulty) _awaitingStorageAnswer += node;
             if (access != StorageAccess.Open || !_awaitingStorageAnswer.Contains(node)) continue;
             _awaitingStorageAnswer -= node;
             _arrived.RecordCauseEnded(NodeSet.Of(node));
@@ -216,30 +211,10 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
             // A node on probation ignores some peers. An empty set ends the probation.
             if (raised is PeersIgnored ignored)
                 _onProbation.SetActive(ignored.Peers.IsEmpty ? _onProbation.Active - node : _onProbation.Active + node);
-            if (raised is not AdmissionChanged changed) continue;
-            if (changed.IsAdmitted) _arrived.RecordCauseEnded(_unfenceable.Active & NodeSet.Of(node));
-            // The obstacle is the reason why the node is not admitted; empty if there is none.
-            if (changed.Obstacle == "") _unfenceable.SetActive(_unfenceable.Active - node);
-            else if (MayBeUnfenceable(node)) _unfenceable.SetActive(_unfenceable.Active + node);
+            if (raised is not AdmissionChanged verdict) continue;
+            var hasEndedRefusal = _admissions.Record(node, verdict);
+            if (hasEndedRefusal) _arrived.RecordCauseEnded(NodeSet.Of(node));
         }
-    }
-
-    /// <summary>
-    /// Returns whether there is a real reason why the node cannot be fenced. Without this check, a node could excuse
-    /// its own bug by refusing resources.
-    /// </summary>
-    private bool MayBeUnfenceable(NodeId node)
-    {
-        if (truth.Exemptions.Settling.IsRecent(_deviceFaultyAt)) return true;
-        var mayHavePendingFencing = truth.Fencing.Entries.Any(each =>
-            each.Kind == FencingKind.Asked
-            && each.Target == node
-            && truth.Now - each.Time <= truth.Cluster.Properties.FencingTimeout.Ticks);
-        if (mayHavePendingFencing) return true;
-
-        // A degraded member may also be the reason.
-        var degraded = truth.Cluster.MemberNodes.Where(each => truth.IsUp(each) && truth.WellSince(each) is null);
-        return !degraded.IsEmpty;
     }
 
     /// <summary>
