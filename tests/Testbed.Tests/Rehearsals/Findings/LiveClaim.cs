@@ -104,8 +104,9 @@ internal sealed record LiveClaim(
             WithSbd + "lose_ash; grep -h self-fence ./*.log || :", "succe", @"\A(?!.*self-fence).*failed"),
         new(["Pacemaker waits"], Trio + Vip + "property stonith-watchdog-timeout=[20|45]", "",
             WithSbd + "lose_ash; grep -h self-fence ./*.log", "succe.*Waiting 20s", "succe.*Waiting 45s"),
+        // In Ocf an unplugged node outwaits every delay, so it wins only against a peer that cannot fence it.
         new(["with two_node the unplugged node"],
-            Pair + Vip + "primitive sbd stonith:fence_sbd params devices=/run/disk pcmk_delay_base=ash:600",
+            Pair + Vip + "primitive sbd stonith:fence_sbd params devices=/run/disk pcmk_host_list=elm",
             "quorum.two_node=[1|0]", """
             add_disk; start_corosync; start_sbd -d /run/disk; start_pacemaker
             split ash; quorum ash 1
