@@ -103,12 +103,18 @@ internal sealed class ProcedureClients(World world, ActionScheduler scheduler)
 
         world.Truth.DryRuns.OnDisturbed();
         world.Nodes[node.Index].ClusterFile.Destroy();
+        var viewAtRequest = world.Truth.Beliefs.ViewOf(member.Id)?.Id;
         new SimCall(member, answer => scheduler.After(delay: 0, () => OnWiped(answer as ChangeDecided))).Send(request);
 
         void RetryLater() => scheduler.After(RetryDelay, () => ContinueWipe(node, deadline));
 
         void OnWiped(ChangeDecided? decided)
         {
+            // The simulated operator repeats the command without complaint, which would hide a needless doubt.
+            var isUndisturbed = IsReady(member) && world.Truth.Beliefs.ViewOf(member.Id)?.Id == viewAtRequest;
+            if (decided is { Outcome: ChangeOutcome.Unknown } && isUndisturbed)
+                world.ReportWrongAnswer($"'{command}' is left in doubt, although the member's view has not changed");
+
             if (decided is null or { Outcome: ChangeOutcome.Unknown or ChangeOutcome.Unavailable }) RetryLater();
             else if (decided.Objections is [var objection, ..])
                 world.Report(node: null, CommandTimelineEntries.NoEffect(command, objection.Why));

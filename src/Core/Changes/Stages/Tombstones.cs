@@ -22,6 +22,9 @@ namespace Ocf.Changes;
 /// </remarks>
 internal sealed class Tombstones(ChangeContext context, RevisionFollower revisionFollower, NodeStageTracker stages)
 {
+    // The members rewrite a tombstone only a few times, so further attempts would not help.
+    private const int MaxWipeAttempts = 5;
+
     private static readonly FindingKind RemovedNodeHasKeyFinding = new(
         "removed-node-has-key", "the removed node {peer} still has the cluster key",
         "run 'ocf cluster destroy' there and then 'ocf node remove --wiped {peer}', or run 'ocf cluster rotate-key'")
@@ -121,12 +124,10 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower revisio
                 effects.Answer(request.Call, ChooseNumber(request.AtLeast));
                 break;
             case ClearTombstone request:
-                MarkWiped(request, effects);
+                MarkWiped(new WipeAttempt(request, Number: 1), effects);
                 break;
-            case ComponentCommandDone { Purpose: ClearTombstone request } done:
-                effects.Answer(request.Call, done.Result.Outcome == StateOutcome.Done
-                    ? CreateAnswer(ChangeOutcome.Committed)
-                    : CreateAnswer(ChangeOutcome.Unknown, "the cluster has changed meanwhile; run the command again"));
+            case ComponentCommandDone { Purpose: WipeAttempt attempt } done:
+                OnWipeAttemptEnded(attempt, done.Result.Outcome, effects);
                 break;
             case ComponentCommandDone done when done.Purpose == this:
                 // The write that Advance started has ended.
@@ -248,8 +249,9 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower revisio
     }
 
     /// <summary>Marks the tombstones of the named node as wiped.</summary>
-    private void MarkWiped(ClearTombstone request, Effects effects)
+    private void MarkWiped(WipeAttempt attempt, Effects effects)
     {
+        var request = attempt.Request;
         var matching = stages.Tombstones.Where(each => NodeName.Same(each.Entry.Node.Name, request.Node))
             .ToArray();
         var notWiped = Array.FindAll(matching, each => each.Entry.Tombstone != TombstoneState.Wiped);
@@ -263,7 +265,23 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower revisio
         var wiped = Array.ConvertAll(
             notWiped,
             each => (each.Entry with { Tombstone = TombstoneState.Wiped, Keys = [] }, each.Position));
-        effects.Raise(context.RestrictToCurrentView(CreateReplaceCommand(wiped), request));
+        effects.Raise(context.RestrictToCurrentView(CreateReplaceCommand(wiped), attempt));
+    }
+
+    /// <summary>
+    /// Answers the operator, or tries again. Right after a removal the members themselves update the tombstone, which
+    /// makes the conditional write fail. Their update precedes it in the log, so the next attempt starts from it.
+    /// </summary>
+    private void OnWipeAttemptEnded(WipeAttempt attempt, StateOutcome outcome, Effects effects)
+    {
+        if (outcome == StateOutcome.Done)
+            effects.Answer(attempt.Request.Call, CreateAnswer(ChangeOutcome.Committed));
+        else if (attempt.Number < MaxWipeAttempts && context.IsStateCurrent)
+            MarkWiped(attempt with { Number = attempt.Number + 1 }, effects);
+        else
+            effects.Answer(
+                attempt.Request.Call,
+                CreateAnswer(ChangeOutcome.Unknown, "the cluster has changed meanwhile; run the command again"));
     }
 
     /// <summary>Returns the answer if the request needs no write, or null if tombstones must be marked wiped.</summary>
@@ -286,4 +304,7 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower revisio
 
     private ChangeDecided CreateAnswer(ChangeOutcome outcome, string? reason = null) =>
         new(outcome, context.Revision, reason is null ? [] : [new Objection(reason)], RestartsFor: [], Reloadable: []);
+
+    /// <summary>One write for an operator's request to mark a node as wiped. The first has the number 1.</summary>
+    private sealed record WipeAttempt(ClearTombstone Request, int Number);
 }
