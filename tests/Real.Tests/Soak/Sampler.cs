@@ -84,9 +84,11 @@ internal sealed class Sampler(SoakLab lab, string csvPath)
             .ToDictionary(parts => parts[0], parts => parts[1]);
         // A process that is exiting has no memory any more.
         if (!status.ContainsKey("VmRSS")) return [];
+        var isRarelyCollected = subject == "gateway" || subject.StartsWith("daemon ", StringComparison.Ordinal);
+        var memory = isRarelyCollected ? Measure.RarelyCollectedMemory : Measure.Memory;
         return
         [
-            new(Elapsed, subject, Measure.Memory, (Number("RssAnon") + Number("VmSwap")) / 1024, id),
+            new(Elapsed, subject, memory, (Number("RssAnon") + Number("VmSwap")) / 1024, id),
             new(Elapsed, subject, Measure.Resident, Number("VmRSS") / 1024, id),
             new(Elapsed, subject, Measure.Descriptors, Directory.GetFileSystemEntries($"/proc/{id}/fd").Length, id),
             new(Elapsed, subject, Measure.Threads, Number("Threads"), id),

@@ -6,6 +6,12 @@ internal sealed record Measure(string Name, double Allowance)
     /// <summary>Heaps and stacks, whether resident or swapped.</summary>
     public static Measure Memory { get; } = new("memory, anonymous MiB", 2);
 
+    /// <summary>
+    /// The memory of a process that runs a full garbage collection only about once an hour. Its sawtooth is longer than
+    /// a window, so the windows cannot show its size. The heap grows by regions of 4 MiB, and this allows for two.
+    /// </summary>
+    public static Measure RarelyCollectedMemory { get; } = Memory with { Allowance = 8 };
+
     /// <summary>Includes the pages of files, which the kernel drops and reads again at any time.</summary>
     public static Measure Resident { get; } = new("memory, resident MiB", 16);
 

@@ -24,6 +24,17 @@ public sealed class SeriesTests
         Assert.Equal(Trend.Level, Judge(minute => 90 + Sawtooth(minute) + (int)(minute / 21) % 3 * 2));
 
     [Fact]
+    public void A_sawtooth_of_an_hour_passes_only_with_the_allowance_for_rare_collections()
+    {
+        Assert.Equal(Trend.Growing, Judge(minute => 50 + HourlySawtooth(minute)));
+        Assert.Equal(Trend.Level, JudgeRarelyCollected(minute => 50 + HourlySawtooth(minute)));
+    }
+
+    [Fact]
+    public void A_leak_under_a_sawtooth_of_an_hour_fails() =>
+        Assert.Equal(Trend.Growing, JudgeRarelyCollected(minute => 50 + minute / 10 + HourlySawtooth(minute)));
+
+    [Fact]
     public void A_short_peak_at_the_end_passes() => Assert.Equal(Trend.Level, Judge(minute => minute > 118 ? 150 : 90));
 
     [Fact]
@@ -41,6 +52,15 @@ public sealed class SeriesTests
         Assert.Equal(Trend.Restarted, new Series(Read(_ => 90, 115), TimeSpan.FromHours(2)).Trend);
 
     private static double Sawtooth(double minute) => minute % 7 * 2;
+
+    /// <summary>A heap that takes a region of 4 MiB every 20 minutes, and returns them once an hour.</summary>
+    private static double HourlySawtooth(double minute) => Math.Floor(minute % 60 / 20) * 4;
+
+    private static Trend JudgeRarelyCollected(Func<double, double> valueAt)
+    {
+        var readings = Read(valueAt, 120).Select(each => each with { Measure = Measure.RarelyCollectedMemory });
+        return new Series([.. readings], TimeSpan.FromHours(2)).Trend;
+    }
 
     private static Trend Judge(Func<double, double> valueAt, int minutes = 120) =>
         new Series(Read(valueAt, minutes), TimeSpan.FromMinutes(minutes)).Trend;
