@@ -57,6 +57,21 @@ public sealed class AdmissionTests
     [Fact]
     public void A_restart_of_the_daemon_begins_no_probation() => Assert.Empty(Start("first", 0).Take<PeersIgnored>());
 
+    /// <summary>A member that ignored a peer would keep that peer out of the view, and so get it fenced.</summary>
+    [Fact]
+    public void A_node_on_probation_ignores_no_peer_while_it_has_quorum()
+    {
+        var node = new ComponentBench(new ProbationWithoutStorage(), default)
+            .Deliver(new Started(2, [new ProbationRecord("first", Set(1), 1, IsInForce: true)]) { Boot = "first" });
+        Assert.Equal(Set(1), Assert.Single(node.Take<PeersIgnored>()).Peers);
+
+        node.Deliver(new QuorumDecided(Trio, true));
+        Assert.Equal(NodeSet.Empty, Assert.Single(node.Take<PeersIgnored>()).Peers);
+
+        node.Deliver(new QuorumDecided(View(2, 0), false));
+        Assert.Equal(Set(1), Assert.Single(node.Take<PeersIgnored>()).Peers);
+    }
+
     private static ComponentBench Start(string boot, int relapses) =>
         new ComponentBench(new Unfencing(default, Cluster), default)
             .Deliver(new Started(2, [new ProbationRecord("first", Set(1), relapses, false)]) { Boot = boot });
@@ -75,5 +90,14 @@ public sealed class AdmissionTests
         }
 
         return node.Now - start;
+    }
+
+    /// <summary>The probation of a node that is fenced from its storage, which quorum alone does not end.</summary>
+    private sealed class ProbationWithoutStorage : IComponent
+    {
+        private readonly Probation _probation = new(default, Cluster);
+
+        public void Step(in Input input, Effects effects) =>
+            _probation.Step(input, StorageAccess.Cut, FeatureLevel.Admission, effects);
     }
 }

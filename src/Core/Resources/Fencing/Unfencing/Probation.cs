@@ -46,11 +46,16 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
 
     private static readonly ProbationRecord EmptyRecord = new(Boot: "", NodeSet.Empty, Relapses: 0, IsInForce: false);
 
+    private static readonly PeersIgnored NoPeersIgnored = new(NodeSet.Empty, OnlyWithQuorum: false);
+
     // The current state, and the state that was last written to disk.
     private ProbationRecord _record = EmptyRecord;
     private ProbationRecord _persistedRecord = EmptyRecord;
     private Connectivity? _connectivity;
     private QuorumDecided? _quorumDecision;
+
+    // What the liveness component was last told.
+    private PeersIgnored _ignoredPeers = NoPeersIgnored;
 
     // The peers to which this node recently had bad links, and when a bad link was last observed.
     private (NodeSet Peers, Instant At) _badLinks;
@@ -136,8 +141,9 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
                 break;
         }
 
-        if (_record.IsInForce) EndProbationIfDue(now, storage, effects);
-        else RecordSuspicion(now, storage, protocolLevel, effects);
+        if (_record.IsInForce) EndProbationIfDue(now, storage);
+        else RecordSuspicion(now, storage, protocolLevel);
+        UpdateIgnoredPeers(effects);
         DelaysUnfencing = _record.IsInForce && now - _lastHeardAt < ObservationPeriod;
         if (_record != _persistedRecord)
         {
@@ -187,7 +193,8 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
         var isFirstRecordedReset = wasReset && hasStoredRecord && _record.Relapses == 0;
         if (IsProbationPossible && wasFencedWhileDegraded)
         {
-            StartProbation(now, effects);
+            StartProbation(now);
+            UpdateIgnoredPeers(effects);
         }
         else if (isFirstRecordedReset)
         {
@@ -243,7 +250,7 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     /// While not on probation, records each loss of contact that may get this node fenced. This must be stored in
     /// advance, because a reset leaves no time to write.
     /// </summary>
-    private void RecordSuspicion(Instant now, StorageAccess storage, int protocolLevel, Effects effects)
+    private void RecordSuspicion(Instant now, StorageAccess storage, int protocolLevel)
     {
         var hasLostContactOverBadLink = GetRecentPeers(_badLinks, now).Overlaps(GetRecentPeers(_lostContacts, now));
         var mayBeFencedForBadLinks = hasLostContactOverBadLink || IsFencedAndKeptOut(now, storage);
@@ -260,20 +267,20 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
             _recordRenewedAt = now;
         }
 
-        if (_record != EmptyRecord) ResolveSuspicion(now, storage, effects);
+        if (_record != EmptyRecord) ResolveSuspicion(now, storage);
     }
 
     /// <summary>
     /// Clears a record that has expired, starts the probation if the expected fencing has happened, or drops the
     /// suspicion if this node still has quorum well after the loss of contact.
     /// </summary>
-    private void ResolveSuspicion(Instant now, StorageAccess storage, Effects effects)
+    private void ResolveSuspicion(Instant now, StorageAccess storage)
     {
         var recordAge = now - _recordRenewedAt;
         var wasFencedOverBadLinks = storage == StorageAccess.Cut && !_record.Peers.IsEmpty;
         var hasEscapedFencing = _quorumDecision is { Quorate: true } && recordAge >= SuspicionTimeout;
         if (!IsProbationPossible || recordAge >= FenceLoopWindow) _record = EmptyRecord;
-        else if (wasFencedOverBadLinks) StartProbation(now, effects);
+        else if (wasFencedOverBadLinks) StartProbation(now);
         else if (hasEscapedFencing)
             _record = _record.Relapses == 0 ? EmptyRecord : _record with { Peers = NodeSet.Empty };
     }
@@ -293,28 +300,43 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     private bool IsKeptOutByBadLinks(NodeSet badLinks) =>
         _quorumDecision is not { Quorate: true } && !ServingPeers.IsEmpty && badLinks.Contains(ServingPeers);
 
-    private void StartProbation(Instant now, Effects effects)
+    private void StartProbation(Instant now)
     {
         if (!_record.IsInForce) _record = _record with { IsInForce = true, Relapses = _record.Relapses + 1 };
         _recordRenewedAt = now;
         _healthySince = now;
         _lastHeardAt = now;
+    }
 
-        // Ignore no peers if this node may act alone, because it would fence them.
-        if (Authority.MayStartAlone(configuration)) return;
+    private void UpdateIgnoredPeers(Effects effects)
+    {
+        var ignoredPeers = ChoosePeersToIgnore();
+        if (ignoredPeers == _ignoredPeers) return;
+        _ignoredPeers = ignoredPeers;
+        effects.Raise(ignoredPeers);
+    }
+
+    /// <summary>
+    /// Chooses the peers with which this node makes no new contact. A node that has quorum, or may act alone, ignores
+    /// none. It would not keep itself out, but the peers, which would then be fenced.
+    /// </summary>
+    private PeersIgnored ChoosePeersToIgnore()
+    {
+        if (!_record.IsInForce || _quorumDecision is { Quorate: true } || Authority.MayStartAlone(configuration))
+            return NoPeersIgnored;
 
         // Normally this node ignores only peers that have quorum, because the others may need its vote. But a quorum
         // over a bad link arms the watchdogs of all its members, and the next break resets them all. So after repeated
         // relapses this node also ignores peers without quorum
         // (scenario `a-degraded-link-resets-no-node-a-third-time`).
         var mayVote = _record.Relapses < RelapsesToWithholdVote || !HasWatchdogWithoutPill;
-        effects.Raise(new PeersIgnored(_record.Peers, OnlyWithQuorum: mayVote));
+        return new PeersIgnored(_record.Peers, OnlyWithQuorum: mayVote);
     }
 
     /// <summary>
     /// Ends the probation once the node has been healthy long enough, is back anyway, or the window has passed.
     /// </summary>
-    private void EndProbationIfDue(Instant now, StorageAccess storage, Effects effects)
+    private void EndProbationIfDue(Instant now, StorageAccess storage)
     {
         var hasRejoined = _quorumDecision is { Quorate: true } && storage == StorageAccess.Open;
         var hasTimeLeft = now - _healthySince < RequiredHealthyTime && now - _recordRenewedAt < FenceLoopWindow;
@@ -322,7 +344,6 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
         _record = IsProbationPossible ? _record with { Peers = NodeSet.Empty, IsInForce = false } : EmptyRecord;
         _recordRenewedAt = now;
         _lostContacts = default;
-        effects.Raise(new PeersIgnored(NodeSet.Empty, OnlyWithQuorum: false));
     }
 
     private void SetTimer(Effects effects)
