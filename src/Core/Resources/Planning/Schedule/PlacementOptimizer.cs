@@ -87,9 +87,11 @@ internal sealed class PlacementOptimizer
             var placement = new TrialPlacement(_original);
             var solutions = Search(goals, placement);
             if (solutions.Count == 0) return _original;
-            var schedule = computeWithBans(CreateBans(placement, solutions));
+            var bans = CreateBans(placement, solutions);
+            var schedule = computeWithBans(bans);
             var failedComponents = FindFailedComponents(schedule, placement, solutions);
-            if (failedComponents.Count == 0) return schedule;
+            if (failedComponents.Count == 0)
+                return TryAdmitUniqueInstances(bans, placement, solutions, computeWithBans) ?? schedule;
             if (proposal == MaxProposals) return _original;
 
             // Before the last proposal, drop the goals that keep failing, so that they do not block unrelated services.
@@ -101,6 +103,23 @@ internal sealed class PlacementOptimizer
                 if (failedComponents.Contains(component.Key))
                     _rejected.Add(FindFailedSolution([.. component], schedule, placement).Changes);
         }
+    }
+
+    /// <summary>
+    /// Returns a schedule for the same proposal without the bans of the groups that it leaves down, or null if that is
+    /// needless or spoils the proposal. The search never adds an instance of a globally unique clone, although a
+    /// solution may have started its prerequisite (scenario <c>a-unique-instance-follows-a-better-placement</c>).
+    /// </summary>
+    private ClusterSchedule? TryAdmitUniqueInstances(
+        List<DynamicScore> bans, TrialPlacement placement, List<PlacementSolution> solutions,
+        Func<List<DynamicScore>, ClusterSchedule> computeWithBans)
+    {
+        if (!bans.Exists(ban => IsLeftDown(ban) && _model.Groups[ban.Group].Instance is not null)) return null;
+        var schedule = computeWithBans(bans.FindAll(ban => !IsLeftDown(ban)));
+        return FindFailedComponents(schedule, placement, solutions).Count == 0 ? schedule : null;
+
+        bool IsLeftDown(DynamicScore ban) =>
+            placement[new ResourceRole(_model.Groups[ban.Group].Members[0].Index)].IsEmpty;
     }
 
     private bool LosesRunningInstance(ResourceRole goal) =>
