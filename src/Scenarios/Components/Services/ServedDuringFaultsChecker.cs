@@ -137,7 +137,7 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
     private bool IsAllowedToRun(ClientService service, IReadOnlyList<NodeSet> partitions) => partitions.All(partition =>
     {
         var runnable = new RunnableNodes(truth, partition, CreateRuleEvaluator(partition));
-        return service.Parts.All(part => !runnable.FindAcceptingNodes(part.Group).IsEmpty);
+        return service.Parts.All(part => !runnable.FindNodesAcceptingColocated(part.Group).IsEmpty);
     });
 
     /// <summary>

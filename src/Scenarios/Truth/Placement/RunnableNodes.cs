@@ -50,9 +50,35 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, Placement
     /// <summary>
     /// Returns the nodes that would accept the group, regardless of its dependencies on other resources.
     /// </summary>
-    public NodeSet FindAcceptingNodes(ResourceGroup group) =>
+    private NodeSet FindAcceptingNodes(ResourceGroup group) =>
         ZoneVotes.FindAllowedNodes(group, workingCore, isQuorate: true, truth.Cluster)
             .Where(node => AcceptsGroup(node, group));
+
+    /// <summary>
+    /// Returns the nodes that would accept the group together with all groups with which it must be colocated, whether
+    /// or not those run (scenario <c>earlier-failures-leave-colocated-resources-no-common-node</c>).
+    /// </summary>
+    public NodeSet FindNodesAcceptingColocated(ResourceGroup group)
+    {
+        var cluster = truth.Cluster;
+        var nodes = workingCore;
+        // A breadth-first walk: the list grows by the groups that the earlier ones must follow.
+        List<ResourceGroup> groups = [group];
+        for (var i = 0; i < groups.Count; i++)
+        {
+            var current = groups[i];
+            nodes &= FindAcceptingNodes(current);
+            foreach (var colocation in cluster.Colocations)
+            {
+                var isMandatory = colocation.DependentRole != Role.Promoted && colocation.Score >= Score.Infinity;
+                if (!isMandatory || !current.Has(colocation.Dependent)) continue;
+                var primary = cluster.Groups[cluster.FindGroupWith(colocation.Primary)];
+                if (!groups.Contains(primary)) groups.Add(primary);
+            }
+        }
+
+        return nodes;
+    }
 
     /// <summary>Returns the nodes on which the group can be promoted.</summary>
     /// <param name="nodes">The nodes on which the group can run.</param>
