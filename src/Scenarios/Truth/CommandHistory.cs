@@ -120,7 +120,20 @@ internal sealed class CommandHistory(SettlingTracker settling)
         if (action is OperatorAction.Maintenance) _inMaintenance.SetActive(_inMaintenance.Active + node);
         if (action is OperatorAction.Unmaintenance) _inMaintenance.SetActive(_inMaintenance.Active - node);
 
-        if (action is not OperatorAction.Leave) return;
+        if (action is OperatorAction.Leave) AddPendingLeave(node, incarnation);
+    }
+
+    /// <summary>
+    /// Records that a node has begun to leave for its lock. The leave may wait for clients, and an unlock does not end
+    /// it (scenario <c>a-locked-node-leaves-although-it-is-unlocked-meanwhile</c>).
+    /// </summary>
+    public void OnLockObeyed(NodeId node, int incarnation)
+    {
+        if (_locked.ActiveOrRecent.Contains(node)) AddPendingLeave(node, incarnation);
+    }
+
+    private void AddPendingLeave(NodeId node, int incarnation)
+    {
         _pendingLeaves.Add((node, incarnation));
         _leaving.SetActive(_leaving.Active + node);
     }

@@ -255,6 +255,7 @@ internal sealed class World : IHostObserver
         else if (raised is RemovalLeaveWanted removal) Operators.OnRemovalLeave(removal.Leave.Node);
         else if (raised is NodesDraining draining) Operators.OnDraining(draining.Nodes);
         else if (raised is LeaveProposed or LeaveDecided) Truth.DryRuns.OnLeave(node, raised is LeaveProposed);
+        else if (raised is LockObeyed) Exemptions.Commands.OnLockObeyed(node, Nodes[node.Index].SimulatedIncarnation);
         else if (raised is AdmissionChanged admission) Truth.DryRuns.OnAdmissionChanged(node, admission);
         else if (raised is Departing departure) Nodes[node.Index].Departure = departure;
         else if (raised is Groups.GroupPrimaryFormed formed) Exemptions.Quorums.OnGroupPrimary(formed.Primary.Nodes);
