@@ -107,7 +107,7 @@ internal sealed class QuorumRecovery(ChangeContext context, RevisionFollower rev
         effects.Answer(request.Call, plan);
     }
 
-    /// <inheritdoc cref="IRecoveryCheck.AcceptingNodes"/>
+    /// <inheritdoc cref="IChangeStatus.NodesAcceptingRecovery"/>
     public NodeSet AcceptingNodes =>
         (context.View?.Nodes ?? NodeSet.Empty).Where(node => CreatePlanFor(node).Refusal == "");
 

@@ -17,7 +17,7 @@ namespace Ocf.Changes;
 /// This class mostly routes events. <see cref="Step"/> passes each event to the helpers in the fields below. It then
 /// calls <c>Advance</c>, which lets the queued changes, procedures and reads proceed as far as they can.
 /// </remarks>
-internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, IRecoveryCheck
+internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, IChangeStatus
 {
     private const int MaxQueuedRequests = ChangeQueue.MaxQueuedRequests;
 
@@ -156,7 +156,9 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
             ],
         };
 
-    NodeSet IRecoveryCheck.AcceptingNodes => _recovery.AcceptingNodes;
+    NodeSet IChangeStatus.NodesAcceptingRecovery => _recovery.AcceptingNodes;
+
+    NodeSet IChangeStatus.AwaitedRemovals => _follower.AwaitedRemovals;
 
     public void Step(in Input input, Effects effects)
     {

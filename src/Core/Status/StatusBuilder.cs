@@ -279,8 +279,8 @@ public sealed class StatusBuilder
     {
         if (_view is null) return [];
         var declaredLostNodes = (_manager as IPlanningManager)?.DeclaredLostNodes ?? NodeSet.Empty;
-        var nodesAcceptingRecovery =
-            Stack.Components.OfType<IRecoveryCheck>().FirstOrDefault()?.AcceptingNodes ?? NodeSet.Empty;
+        var changes = Stack.Components.OfType<IChangeStatus>().FirstOrDefault();
+        var nodesAcceptingRecovery = changes?.NodesAcceptingRecovery ?? NodeSet.Empty;
         var waitFinder =
             new Waits(_cluster, Self, _members, declaredLostNodes, _manager.Decisions, nodesAcceptingRecovery);
 
@@ -296,8 +296,11 @@ public sealed class StatusBuilder
         // Advise nothing if the cluster has a second, diverged history (a rival). Another recovery would split the
         // cluster further, and the node's warning about that history has its own remedy.
         if (quorum is { IsQuorate: true } or NodeQuorum { HasRivalHistory: true }) return [];
+        var knownOff = Stack.Of<IFencing>().KnownOff;
+        var unconfirmedRemovals = (changes?.AwaitedRemovals ?? NodeSet.Empty) - _members - knownOff;
+        if (!unconfirmedRemovals.IsEmpty) return [waitFinder.DescribeRemovalWait(unconfirmedRemovals)];
         var waitsForAll = quorum is NodeQuorum { IsWaiting: true };
-        return [waitFinder.DescribeQuorumWait(Stack.Of<IFencing>().KnownOff, waitsForAll)];
+        return [waitFinder.DescribeQuorumWait(knownOff, waitsForAll)];
     }
 
     private DeviceSummary Summarize(DeviceHealth health, Instant now) => new(

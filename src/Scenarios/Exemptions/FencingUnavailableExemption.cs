@@ -15,9 +15,9 @@ internal static class FencingUnavailableExemption
         "fencing-unavailable",
         "A node must first be fenced or unfenced, and cannot be. Its device is missing, is only kdump, or fails the "
         + "requests of a member; or a heuristic forbids every member to fence; or a status says that its watchdog is "
-        + "in doubt, after a change of that watchdog or for a remote node below level 6. For L3 and L7, any "
-        + "unfenced node is an excuse, and for L3 also a lost node that the cluster does not fence in maintenance "
-        + "mode.")
+        + "in doubt, after a change of that watchdog, or for a remote node below level 6 or that was heard but never "
+        + "attached. For L3 and L7, any unfenced node is an excuse, and for L3 also a lost node that the cluster does "
+        + "not fence in maintenance mode.")
     { AwaitsOperator = true };
 
     /// <summary>Returns whether a node that must first be fenced or unfenced has no device, or a failing one.</summary>
@@ -68,14 +68,16 @@ internal static class FencingUnavailableExemption
     /// <summary>
     /// Returns the lost nodes whose watchdog a status doubts for a reason. Either two cluster files give the node
     /// different watchdogs (scenario <c>an-operator-confirms-a-node-whose-watchdog-is-in-doubt</c>), or it is a remote
-    /// node, whose file no member compares below level 6.
+    /// node, whose file no member compares below level 6. At any level, the first incarnation of a remote node that the
+    /// members hear must report its watchdog, which it can do only once it is attached.
     /// </summary>
     private static NodeSet FindNodesInDoubt(RecoveryContext recovery)
     {
         if (recovery.Truth is not IServiceTruth truth) return NodeSet.Empty;
         var isBelowLevel6 =
             !recovery.Core.Where(node => truth.ViewOf(node)?.Level < FeatureLevel.RemoteWatchdogs).IsEmpty;
-        var withReason = truth.Nodes.Where(HasChangedWatchdog) | (isBelowLevel6 ? truth.RemoteNodes : NodeSet.Empty);
+        var neverReported = (truth.RemoteNodes - truth.EverAttached).Where(node => truth.LifeOf(node) > 0);
+        var withReason = truth.Nodes.Where(HasChangedWatchdog) | (isBelowLevel6 ? truth.RemoteNodes : neverReported);
         return withReason.IsEmpty ? NodeSet.Empty : withReason & truth.NodesWithDoubtedWatchdog;
 
         bool HasChangedWatchdog(NodeId node) =>

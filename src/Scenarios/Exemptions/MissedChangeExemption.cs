@@ -13,7 +13,9 @@ internal static class MissedChangeExemption
     public static Exemption Definition { get; } = new(
         "missed-change",
         "A change of nodes or votes has not reached all members. Those that run lack quorum by the former votes, and "
-        + "stop their resources.")
+        + "stop their resources. Or a removed node has returned to a member that had missed its removal, and that "
+        + "member has restarted since. It has no proof that the node is off, and must not fence a machine that may "
+        + "have another purpose by now.")
     { AwaitsOperator = true };
 
     /// <summary>For invariant L1 (converges): whether a missed change excuses the core's lack of quorum.</summary>
@@ -23,6 +25,11 @@ internal static class MissedChangeExemption
     /// </remarks>
     public static bool Excuses(ITruth truth, NodeSet core) =>
         (MayHaveMissedNodeChange(truth, core) || HasMissedVoteChange(truth, core)) && truth.Exempts(Definition);
+
+    /// <summary>For invariant L1: whether a missed removal excuses that the core has no common view.</summary>
+    public static bool ExcusesMissingCommonView(ITruth truth, NodeSet core) =>
+        truth is IServiceTruth exact && !core.Where(node => LacksProofOfRemoval(exact, node, core)).IsEmpty
+        && truth.Exempts(Definition);
 
     /// <summary>
     /// For invariant L2 (no-needless-fencing): returns whether an incomplete change of votes explains the node's loss
@@ -39,6 +46,24 @@ internal static class MissedChangeExemption
         // A view carries a hash of the nodes and votes by which it counts. Compare it with that of the newest file.
         var newestVotesHash = VoteChange.HashOf(ClusterChange.RemoveNodes(truth.RemovedNodes, truth.Cluster));
         return view.Votes != newestVotesHash;
+    }
+
+    /// <summary>
+    /// Returns whether the member still has a removed node in its file, and remembers a later incarnation of it than
+    /// the members that have applied the removal. A member that has seen that node since its own start must fence it.
+    /// </summary>
+    private static bool LacksProofOfRemoval(IServiceTruth truth, NodeId member, NodeSet core)
+    {
+        var unseenRemovals = (truth.FileOn(member).MemberNodes & truth.RemovedNodes) - truth.SeenSinceStartOf(member);
+        foreach (var removed in unseenRemovals)
+        {
+            var peersAhead = core.Where(peer => !truth.FileOn(peer).AllNodes.Contains(removed));
+            var lastSeen = truth.GetKnownIncarnation(member, removed);
+            var peersWithOutdatedProof = peersAhead.Where(peer => truth.GetKnownIncarnation(peer, removed) < lastSeen);
+            if (!peersAhead.IsEmpty && peersWithOutdatedProof == peersAhead) return true;
+        }
+
+        return false;
     }
 
     /// <summary>

@@ -75,6 +75,12 @@ internal interface IServiceTruth : IExactTruth
     /// <summary>Returns the nodes that this node believes to be off.</summary>
     NodeSet KnownOffOn(NodeId node);
 
+    /// <summary>Returns the members that have been in a view of the node's running daemon.</summary>
+    NodeSet SeenSinceStartOf(NodeId node) => Cluster.MemberNodes;
+
+    /// <summary>Returns the newest incarnation of the peer that any view of the node has recorded; else zero.</summary>
+    ulong GetKnownIncarnation(NodeId node, NodeId peer) => 0;
+
     /// <summary>
     /// Whether some node's status asks the operator to discard a store, or offers to force the promotion of a copy.
     /// </summary>
@@ -82,6 +88,9 @@ internal interface IServiceTruth : IExactTruth
 
     /// <summary>The lost nodes of which a status says that their watchdog does not prove a reset.</summary>
     NodeSet NodesWithDoubtedWatchdog => NodeSet.Empty;
+
+    /// <summary>The remote nodes that have been attached to a member at some time.</summary>
+    NodeSet EverAttached => RemoteNodes;
 
     /// <summary>Whether the node has a sign, outside its data directory, that the cluster has been founded.</summary>
     bool HasEvidenceOfCluster(NodeId node);

@@ -15,6 +15,12 @@ internal sealed class Beliefs(World world)
     private readonly View?[] _views = new View?[world.Configuration.Nodes.Count];
     private readonly bool[] _quorate = new bool[world.Configuration.Nodes.Count];
 
+    // The nodes that have been in a view of the node's running daemon.
+    private readonly NodeSet[] _seenSinceStart = new NodeSet[world.Configuration.Nodes.Count];
+
+    // The newest incarnation of a peer that any view of the node has recorded, also before the node's last start.
+    private readonly Dictionary<(NodeId Node, NodeId Peer), ulong> _knownIncarnations = [];
+
     // For a remote node: the view of the member to which it is attached.
     private readonly ViewId[] _attachedViews = new ViewId[world.Configuration.Nodes.Count];
 
@@ -46,12 +52,19 @@ internal sealed class Beliefs(World world)
     /// <summary>The nodes whose daemon believes that no fence device keeps it from its storage.</summary>
     public NodeSet NodesAssumingStorageAccess { get; private set; }
 
+    /// <summary>The remote nodes that have been attached to a member at some time.</summary>
+    public NodeSet EverAttached { get; private set; }
+
     /// <summary>The highest epoch in the log of any node.</summary>
     public ulong LastEpoch { get; private set; }
 
     public View? ViewOf(NodeId node) => _views[node.Index];
 
     public bool IsQuorate(NodeId node) => _quorate[node.Index];
+
+    public NodeSet SeenSinceStartOf(NodeId node) => _seenSinceStart[node.Index];
+
+    public ulong GetKnownIncarnation(NodeId node, NodeId peer) => _knownIncarnations.GetValueOrDefault((node, peer));
 
     /// <summary>Whether the remote node relies on a view that no member has any more.</summary>
     public bool IsAttachedToPreviousView(NodeId remote) =>
@@ -118,6 +131,7 @@ internal sealed class Beliefs(World world)
     {
         NodesAssumingStorageAccess -= node;
         _views[node.Index] = null;
+        _seenSinceStart[node.Index] = NodeSet.Empty;
         _quorate[node.Index] = false;
         _knownOff[node.Index] = NodeSet.Empty;
         SetPendingFencing(node, NodeSet.Empty);
@@ -162,6 +176,7 @@ internal sealed class Beliefs(World world)
         if (!decided.Quorate && !_quorate[node.Index]) return;
         _quorate[node.Index] = decided.Quorate;
         _attachedViews[node.Index] = decided.View.Id;
+        EverAttached += node;
         world.Truth.ChangedAspects |= Aspect.Views;
         var member = world.Configuration.NameOf(decided.View.Coordinator);
         world.Report(node, new Told("attachment", decided.Quorate ? $"is attached to {member}" : $"has lost {member}"));
@@ -172,6 +187,9 @@ internal sealed class Beliefs(World world)
         var isNewView = _views[node.Index]?.Id != decided.View.Id;
         world.CoverageCounter.OnViewInstalled(_views[node.Index], decided.View, _quorate[node.Index], decided.Quorate);
         _views[node.Index] = decided.View;
+        _seenSinceStart[node.Index] |= decided.View.Nodes;
+        foreach (var peer in world.Configuration.MemberNodes)
+            _knownIncarnations[(node, peer)] = Math.Max(GetKnownIncarnation(node, peer), decided.View.LastLifeOf(peer));
         _quorate[node.Index] = decided.Quorate;
         LastEpoch = Math.Max(LastEpoch, decided.View.Id.Epoch);
         NewlyInstalled.Add(new InstalledView(node, world.Nodes[node.Index].SimulatedIncarnation, decided.View));

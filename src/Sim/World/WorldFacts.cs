@@ -403,6 +403,12 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public NodeSet KnownOffOn(NodeId node) => world.Truth.Beliefs.KnownOffOn(node);
 
+    public NodeSet SeenSinceStartOf(NodeId node) => world.Truth.Beliefs.SeenSinceStartOf(node);
+
+    public ulong GetKnownIncarnation(NodeId node, NodeId peer) => world.Truth.Beliefs.GetKnownIncarnation(node, peer);
+
+    public NodeSet EverAttached => world.Truth.Beliefs.EverAttached;
+
     public bool NeedsOperatorToChooseHistory => world.Nodes.Any(
         node => !DivergenceAdviceReader.FindStoresToDrop(world, node).IsEmpty
             || DivergenceAdviceReader.SuggestsForcePromote(node));

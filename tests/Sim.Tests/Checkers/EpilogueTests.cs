@@ -45,6 +45,18 @@ public sealed class EpilogueTests
     }
 
     [Fact]
+    public void A_member_without_proof_of_a_removal_advises_a_confirmation()
+    {
+        var scenario = ExemptionRuns.Of("missed-change/removal", MuseumSwarm.Root);
+        var remedies = Enumerable.Range(1, 20)
+            .SelectMany(seed => ScenarioRunner.Run(scenario, (ulong)seed).Story)
+            .Where(each => each.Text.Contains("advises '"))
+            .ToList();
+        Assert.NotEmpty(remedies);
+        Assert.All(remedies, each => Assert.Contains("advises 'ocf fence confirm n2'", each.Text));
+    }
+
+    [Fact]
     public void Claims_see_the_cluster_as_the_scenario_has_left_it()
     {
         var text = ExemptionRuns.Text(Trio, Dies, Blocks).Replace(

@@ -193,6 +193,10 @@ internal static class ExemptionRuns
             "{at: 0s, power-off: n3}, {when: quorate(n2), kill: {node: n2, down-for: 1s}}")
             + "\nprotocol-levels: {from: 2, to: 6}",
         ["fencing-unavailable/doubt"] = "an-operator-confirms-a-node-whose-watchdog-is-in-doubt",
+        ["fencing-unavailable/never-attached"] = Text(
+            "nodes: {n1: {}, n2: {}, n3: {}, x1: {remote: true}}, "
+            + "fencing: [{id: dog, agent: fence_watchdog, timeout: 12s}]",
+            "{at: 0s, power-off: [n2, n3]}, {at: 10s, power-on: n2}, {when: up(n2), power-off: x1}"),
         ["command-in-doubt/stop"] = Text(
             "nodes: [n1, n2], quorum: {two-node: true}, properties: {fencing-enabled: false}",
             "{at: 5s, for: 10s, standby: n2}, {at: 10s, crash: {node: n1, down-for: 20s}}, " + Later,
@@ -206,6 +210,7 @@ internal static class ExemptionRuns
         ["missed-change/votes"] = Text($"nodes: {{n1: {{votes: 2}}, n2: {{}}, n3: {{}}}}, {Switch}",
             "{at: 5s, reconfigure: {votes: [1, 1, 1]}}, {when: change(n1) == 1, power-off: all}, "
             + "{after: 1s, power-on: [n2, n3]}"),
+        ["missed-change/removal"] = "a-member-that-restarts-needs-proof-of-a-removal",
         ["empty-disks/never-joined"] = Text(Trio, "{at: 0s, for: 10s, power-off: n3}, {at: 5s, power-off: n1}"),
         ["pill-not-registered"] = Text("nodes: [n1, n2, n3], " + Pill, "{at: 0s, power-off: n3}"),
         ["primary-in-doubt"] = Text(Trio,

@@ -11,7 +11,7 @@ namespace Ocf.Resources;
 /// </summary>
 /// <remarks>
 /// This folder tells operators how to end a wait. <c>Waits</c> finds what the cluster waits for, and <c>Advice</c>
-/// describes each remedy. <c>IRecoveryCheck</c> supplies what only the recovery component knows.
+/// describes each remedy. <c>IChangeStatus</c> supplies what only the reconfiguration component knows.
 /// </remarks>
 /// <param name="members">The members of the view, and the remote nodes.</param>
 /// <param name="declaredLostNodes">
@@ -90,6 +90,20 @@ internal sealed class Waits(
         var startAdvice = nodesToStart.Select(AdviseStart).Take(WaitSummary.MaxRemedies / 2);
         return CreateWait(
             ClusterSubject, $"no quorum without {FormatNames(nodesToStart)}", startAdvice.Concat(alternatives));
+    }
+
+    /// <summary>
+    /// Describes the wait of a partition without quorum that cannot apply a committed removal. The nodes that have
+    /// applied it keep the partition out until then. An absent node may have the proof that the removed nodes are off.
+    /// </summary>
+    /// <param name="removed">The removed nodes that are absent, but not known to be off.</param>
+    public AdvisedWait DescribeRemovalWait(NodeSet removed)
+    {
+        var confirmAdvice = removed.Select(AdviseConfirmWithLoss);
+        var startAdvice = (AbsentNodes - removed).Select(AdviseStart).Take(WaitSummary.MaxRemedies / 2);
+        return CreateWait(
+            ClusterSubject, $"no quorum, and no proof that the removed nodes are off: {FormatNames(removed)}",
+            [.. confirmAdvice, .. startAdvice, .. AcceptedRecoveryAdvice]);
     }
 
     /// <summary>Lists the waits of a quorate partition in which every member has reported.</summary>

@@ -95,7 +95,8 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
         if (!truth.HaveOneView(members, degraded | truth.RemoteNodes))
         {
             var isExcused = EmptyDisksExemption.ExcusesAbsence(truth, members, degraded)
-                || DivergedHistoriesExemption.ExcusesMissingCommonView(truth);
+                || DivergedHistoriesExemption.ExcusesMissingCommonView(truth)
+                || MissedChangeExemption.ExcusesMissingCommonView(truth, members);
             return isExcused ? null : $"{truth.Cluster.NamesOf(members)} have not come together in one view";
         }
 
