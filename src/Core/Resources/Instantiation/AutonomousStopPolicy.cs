@@ -86,11 +86,14 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
     private bool IsStorageFenced => resources.Storage == StorageAccess.Cut;
 
     /// <summary>
-    /// Whether this node stops its orphans itself. It always does so below the protocol level
-    /// <see cref="FeatureLevel.Definitions"/>, because the coordinator does not know about orphans there.
+    /// Whether this node stops its orphans itself. It also does so with quorum below the protocol level
+    /// <see cref="FeatureLevel.Definitions"/>, because the coordinator does not know about orphans there. Without
+    /// quorum the level may just be that of an empty store
+    /// (scenario <c>a-node-on-a-new-disk-waits-with-its-orphans</c>).
     /// </summary>
     private bool StopsOrphans =>
-        StopsUnscopedGroups || IsStorageFenced || resources.View is { Level: < FeatureLevel.Definitions };
+        StopsUnscopedGroups || IsStorageFenced
+        || resources is { MayManageResources: true, View.Level: < FeatureLevel.Definitions };
 
     public void OnQuorumDecided(QuorumDecided decided)
     {
