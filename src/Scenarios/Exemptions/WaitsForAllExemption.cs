@@ -23,7 +23,10 @@ internal static class WaitsForAllExemption
     /// </summary>
     public static bool Excuses(ITruth truth, NodeSet healthyNodes)
     {
-        var waitsForAll = truth.Cluster.Quorum.WaitForAll || truth.Cluster.Quorum.TwoNode;
+        // Nodes that have missed the change which turned the option off still wait.
+        var allHaveOption = truth is IExactTruth exact
+            && healthyNodes.Where(node => exact.FileOn(node).Quorum.WaitForAll) == healthyNodes;
+        var waitsForAll = truth.Cluster.Quorum.WaitForAll || truth.Cluster.Quorum.TwoNode || allHaveOption;
         var isMemberMissing = healthyNodes != truth.Cluster.MemberNodes;
         return waitsForAll && isMemberMissing && healthyNodes.Where(truth.Quorate).IsEmpty && truth.Exempts(Definition);
     }

@@ -218,6 +218,9 @@ internal static class ExemptionRuns
             workload: "{id: w, kind: quorum-members, clients: 6, keys: 1, think: 5s, until: 40s}"),
         ["inherited-rule"] = "groups-regain-their-quorum-after-random-faults",
         ["waits-for-all"] = Text(Pair, "{at: 0s, power-off: n2}"),
+        ["waits-for-all/missed-change"] = Text($"{Trio}, quorum: {{wait-for-all: true}}",
+            "{at: 5s, reconfigure: {quorum: {}}}, {when: change(n1) == 1, power-off: all}, "
+            + "{after: 1s, power-on: [n2, n3]}"),
         ["empty-disks"] = Text(Trio, "{at: 5s, power-off: n1}, {at: 20s, disk: {node: n3, how: replaced}}"),
         ["empty-disks/recovered-elsewhere"] = Text(Trio,
             "{at: 0s, disk: {node: n2, how: misdirect}}, {at: 1s, power-off: n2}, "
