@@ -329,7 +329,9 @@ internal sealed class Keeper : IDisposable
                     _copy.Procedures
                         .StartCheck(CreateProcedureFacts(procedure), input.Local.Server == ServerState.Primary);
                     break;
-                case CopyStep.Replace(var procedure): _copy.StartReplacement(CreateProcedureFacts(procedure)); break;
+                case CopyStep.Replace(var procedure) { PrimaryEnd: var primaryEnd }:
+                    _copy.StartReplacement(CreateProcedureFacts(procedure) with { PrimaryEnd = primaryEnd });
+                    break;
                 case CopyStep.Adopt or CopyStep.PutBack: _copy.EndReplacement(step is CopyStep.Adopt); break;
                 case CopyStep.Apply(var rule): _copy.Apply(rule); break;
                 case CopyStep.Decline: _goal.FailAttempt(input.Attempt); break;

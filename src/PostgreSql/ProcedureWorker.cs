@@ -85,7 +85,8 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
     {
         // An upgrade or its undoing has a source place, and a restore has none.
         if (facts.Procedure.From is { } sourcePlace)
-            return () => new UpgradeJob(paths, server, jobSteps, facts.Record, facts.Procedure).Run(sourcePlace);
+            return () => new UpgradeJob(paths, server, jobSteps, facts.Record, facts.Procedure)
+                .Run(sourcePlace, facts.PrimaryEnd);
         return CreateRestoreJob(facts, jobSteps).Run;
     }
 

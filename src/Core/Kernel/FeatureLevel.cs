@@ -110,6 +110,7 @@ internal static class FeatureLevel
     public const int UnknownAttributes = 6; // A node tells agents that it has not received the attributes yet
     public const int VerifiedRestores = 6; // A restore has more kinds of target, shows its end, and can be undone
     public const int FullDatabaseDisks = 6; // A primary whose disk is full gives way to a standby with room
+    public const int DisplacedCopies = 6; // A report keeps the position of a needed copy while its node runs another
     public const int OrphanUsers = 6; // An orphan names the resources that must stop before it does
     public const int RemoteWatchdogs = 6; // A member that hears a remote node vouches for the watchdog in its file
     public const int Tombstones = 6; // A removed node keeps its number until it has stood down, or is wiped

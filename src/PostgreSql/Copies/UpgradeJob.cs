@@ -113,7 +113,9 @@ internal sealed class UpgradeJob(
     }
 
     /// <summary>Runs <c>pg_upgrade</c> and installs its result. Called under the new version.</summary>
-    public void Run(ServerPlace oldVersion)
+    /// <param name="oldVersion">The version and location of the data to upgrade.</param>
+    /// <param name="primaryEnd">The last position that the last primary has reported.</param>
+    public void Run(ServerPlace oldVersion, WalPosition primaryEnd)
     {
         var oldPaths = FindPaths(oldVersion);
         // Stop any servers left by an attempt that was killed.
@@ -125,6 +127,8 @@ internal sealed class UpgradeJob(
         var copy = source.Observe();
         if (copy.Id != record.Primary?.Id || copy.Position.Timeline != record.Timeline)
             throw new IOException($"{oldPaths.Data} does not have the data of the last primary");
+        if (copy.Position.IsRolledBackFrom(primaryEnd, source.End?.TornBytes ?? 0))
+            throw new IOException($"{oldPaths.Data} has gone back in time, as to a snapshot, and lacks commits");
 
         // Set aside what is in the new data directory, and stage an empty database for pg_upgrade to fill. Before that,
         // write two marker files: the replacement mark and the rebuild mark (WriteMark). If this job is killed, they

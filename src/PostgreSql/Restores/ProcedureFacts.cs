@@ -6,4 +6,8 @@ namespace Ocf.PostgreSql;
 /// <param name="Known">The WAL that is known to exist. Used only by a restore.</param>
 /// <param name="Archived">The archived range, or null if no primary has published it. Used only by a restore.</param>
 internal sealed record ProcedureFacts(
-    DatabaseRecord Record, DatabaseProcedure Procedure, KnownWal Known, ArchivedRange? Archived);
+    DatabaseRecord Record, DatabaseProcedure Procedure, KnownWal Known, ArchivedRange? Archived)
+{
+    /// <inheritdoc cref="CopyStep.Replace.PrimaryEnd"/>
+    public WalPosition PrimaryEnd { get; init; }
+}

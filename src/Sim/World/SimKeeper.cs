@@ -373,8 +373,8 @@ internal sealed class SimKeeper(
             case CopyStep.Examine(var procedure):
                 Server.BeginProcedureCheck(procedure);
                 break;
-            case CopyStep.Replace(var procedure):
-                Server.BeginReplacement(_recordAtDecision, procedure);
+            case CopyStep.Replace(var procedure) { PrimaryEnd: var primaryEnd }:
+                Server.BeginReplacement(_recordAtDecision, procedure, primaryEnd);
                 AddTimelineEntry($"begins its {procedure.Goal.Word}");
                 break;
             case CopyStep.Adopt:

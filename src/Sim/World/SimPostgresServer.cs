@@ -220,13 +220,14 @@ internal sealed class SimPostgresServer(
     };
 
     /// <summary>Begins a restore or an upgrade by stopping the server and setting its data aside.</summary>
-    public void BeginReplacement(DatabaseRecord record, DatabaseProcedure procedure)
+    public void BeginReplacement(DatabaseRecord record, DatabaseProcedure procedure, WalPosition primaryEnd)
     {
         // An upgrade converts the data of the old version, which this node must hold as the last primary.
         var oldServer = procedure.From is { } from ? replication.GetOrAddServer(node, from.Version) : null;
         Stop(isClean: false);
         // This is null unless the old copy on this node is the one that the cluster has recorded as the primary.
         var lastPrimaryWal = oldServer?.Name == record.Primary ? oldServer?.Wal : null;
+        if (lastPrimaryWal?.Position.IsRolledBackFrom(primaryEnd, tornBytes: 0) == true) lastPrimaryWal = null;
         Worker.BeginJob(record, procedure, (Wal, _storedReport), RetainedWal, lastPrimaryWal);
         Wal = null;
         _storedReport = LocalCopy.Empty with { Data = CopyData.Partial };

@@ -84,6 +84,10 @@ public sealed class PostgreSqlAgentTests(ITestOutputHelper output)
     public Task A_full_disk_and_a_lost_node_leave_the_database_in_service() => RunProceduresAsync(
         ProgramsOf("newest"), "begin_on_small_disks", "refuse_settings", "fill_the_disk", "undo_without_the_upgrader");
 
+    [Fact, ReleaseOnly]
+    public Task Data_that_goes_back_to_a_snapshot_during_an_upgrade_loses_no_row() =>
+        RunProceduresAsync(ProgramsOf("newest"), "begin_by_hand", "upgrade_of_a_snapshot");
+
     /// <summary><c>OCF_FAILOVERS</c> sets the number of steps, and <c>OCF_FAULT_SEED</c> their order.</summary>
     [Theory, ReleaseOnly]
     [InlineData(3, "pgbackrest"), InlineData(3, "commands"), InlineData(2, "pgbackrest"), InlineData(2, "commands")]

@@ -251,3 +251,37 @@ undo_without_the_upgrader() {
     await_health
     check_rows_so_far
 }
+
+# The old data goes back to a snapshot while the upgrading machine is off. The files are overwritten in place, so the
+# copy keeps its id, and only its missing WAL shows the rollback.
+upgrade_of_a_snapshot() {
+    next=$("$newest/postgres" --version | major)
+    victim=$primary old_data=$data
+    on "$victim" pkill -STOP -x postgres
+    cp -a "$folder/n$victim$old_data" "$folder/snapshot"
+    on "$victim" pkill -CONT -x postgres
+    await_writes
+    pause_load
+    sleep 3
+
+    data=$home/$next/main
+    ocf "$standby" database upgrade db "$next" "bindir=$newest" "pgdata=$data" > "$folder/upgrade" 2>&1 &
+    command=$!
+    until_done 900 has_logged "$victim" 'ocf: begin the upgrade' 2> /dev/null
+    lose_power "$victim"
+    data=$old_data
+    find "$folder/n$victim$data/pg_wal" -type f -delete
+    cp -a "$folder/snapshot/." "$folder/n$victim$data"
+    await_status "$standby" "OFFLINE.*n$victim"
+    switch_on "$victim"
+    until_done 900 has_logged "$victim" 'counts as another copy'
+
+    # If the primary was the last copy to stop, nothing proves that the standbys have every write.
+    until_done 300 shows "$standby" 'primary, running\|force-promote'
+    find_primary || ocf "$standby" resource force-promote db "n$standby"
+    ! wait "$command" || fail "the upgrade has not failed: $(cat "$folder/upgrade")"
+    grep 'gone back in time' "$folder/upgrade" || fail "the rollback is not named: $(cat "$folder/upgrade")"
+    kill -CONT "$clients"
+    await_health
+    check_rows_so_far
+}

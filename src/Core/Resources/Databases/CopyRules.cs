@@ -56,7 +56,8 @@ internal static class CopyRules
         // A primary that has been stalled for too long is reported as unable to flush its WAL.
         if (local.Server == ServerState.Primary && input.Details.StallDuration > PrimaryRules.SlowFlushThreshold)
             local = local with { CannotFlush = true };
-        return new(input.Self, record.Election, local);
+        var displaced = DisplacedCopies.After(state.ReportOf(input.Self), local.Id, record);
+        return new(input.Self, record.Election, local, displaced);
     }
 
     /// <summary>
@@ -124,12 +125,7 @@ internal static class CopyRules
         if (input.Local
             is not { Data: CopyData.Whole, Server: ServerState.Down, IsFinal: true, Position: var localEnd })
             return false;
-        if (input.State?.ReportOf(input.Self) is not { } lastReport || lastReport.Name != input.Name) return false;
-
-        // IsBehind compares timelines first, which is not enough: a standby may have reported a timeline of which it
-        // had no WAL record yet. So the LSN must be lower too. TornBytes, the bytes of an unfinished last record, are
-        // added to the local LSN, because the reported LSN may have included them.
-        var reported = lastReport.Copy.Position;
-        return localEnd.IsBehind(reported) && localEnd.Lsn + input.Details.TornBytes < reported.Lsn;
+        return input.State is { } state
+            && localEnd.IsRolledBackFrom(state.GetReportedPosition(input.Name), input.Details.TornBytes);
     }
 }

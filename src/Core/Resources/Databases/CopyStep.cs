@@ -133,7 +133,13 @@ internal abstract record CopyStep
     /// Starts a background job that sets the current data aside, and creates the procedure's new data, which is called
     /// the <see cref="Replacement"/>.
     /// </summary>
-    public sealed record Replace(DatabaseProcedure Procedure) : CopyStep;
+    public sealed record Replace(DatabaseProcedure Procedure) : CopyStep
+    {
+        /// <summary>
+        /// The last position that the last primary has reported. An upgrade fails if its data has less WAL than that.
+        /// </summary>
+        public WalPosition PrimaryEnd { get; init; }
+    }
 
     /// <summary>Makes the replacement this node's copy.</summary>
     public sealed record Adopt : CopyStep;

@@ -92,6 +92,11 @@ internal sealed partial record DatabaseRecord(
     public DatabaseRecord WithStage(DatabaseStage stage) =>
         Procedure is { } procedure ? this with { Procedure = procedure with { Stage = stage } } : this;
 
+    /// <summary>Whether an election may count on that copy for a write, now or after the undo of an upgrade.</summary>
+    public bool ReliesOn(CopyName copy) =>
+        Primary == copy || Holders.Contains(copy) || Near.Contains(copy)
+        || (Former is { } former && (former.Primary == copy || former.Holders.Contains(copy)));
+
     /// <summary>Whether a copy holds a different database than the cluster's.</summary>
     public bool IsForeign(LocalCopy copy) =>
         Primary is not null && copy.Data == CopyData.Whole && copy.System != System;

@@ -64,6 +64,10 @@ internal sealed record DatabaseState(DatabaseRecord Record, ulong Revision, IRea
 
     public IEnumerable<CopyReport> ReportsOf(NodeSet nodes) => Reports.Where(each => nodes.Contains(each.Node));
 
+    /// <summary>Returns the last position that was reported for the copy; zero if it is not known.</summary>
+    public WalPosition GetReportedPosition(CopyName copy) =>
+        ReportOf(copy.Node)?.Positions.FirstOrDefault(each => each.Id == copy.Id).Position ?? default;
+
     /// <summary>
     /// Whether the copy's node last reported that exact copy, with whole data of the cluster's own database.
     /// </summary>

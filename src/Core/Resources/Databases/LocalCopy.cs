@@ -86,6 +86,15 @@ internal readonly partial record struct WalPosition(int Timeline, ulong Lsn)
     public (int, ulong) Rank => (Timeline, Lsn);
 
     public bool IsBehind(WalPosition other) => Rank.CompareTo(other.Rank) < 0;
+
+    /// <summary>Whether a copy whose WAL ends here has lost WAL since it reported that position.</summary>
+    /// <param name="tornBytes">
+    /// The bytes of an unfinished last record, which the reported position may have included.
+    /// </param>
+    public bool IsRolledBackFrom(WalPosition reported, ulong tornBytes) =>
+        // IsBehind compares timelines first, which is not enough: a standby may have reported a timeline of which it
+        // had no WAL record yet. So the LSN must be lower too.
+        IsBehind(reported) && Lsn + tornBytes < reported.Lsn;
 }
 
 /// <summary>A standby that streams from the primary, and how far it has flushed.</summary>
@@ -179,12 +188,17 @@ internal sealed partial record LocalCopy(
 /// Identifies the last election of a primary that the keeper knew of before it observed the copy.
 /// </param>
 [Wire, Since(FeatureLevel.Databases)]
-internal sealed partial record CopyReport(NodeId Node, [Fixed64] ulong Election, LocalCopy Copy)
+internal sealed partial record CopyReport(
+    NodeId Node, [Fixed64] ulong Election, LocalCopy Copy,
+    [Since(FeatureLevel.DisplacedCopies)] DisplacedCopies? Displaced = null)
 {
     /// <summary>Each report is a commit on all nodes, so mere progress is published only this often.</summary>
     public static readonly TimeSpan ProgressInterval = TimeSpan.FromSeconds(2);
 
     public CopyName Name => new(Node, Copy.Id);
+
+    /// <summary>The last positions of this copy and of the displaced ones.</summary>
+    public IEnumerable<ReportedPosition> Positions => (Displaced?.All ?? []).Prepend(new(Copy.Id, Copy.Position));
 
     /// <summary>
     /// Whether this report must be published. Until <see cref="ProgressInterval"/> has passed, mere progress does not

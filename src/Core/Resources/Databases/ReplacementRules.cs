@@ -127,7 +127,8 @@ internal static class ReplacementRules
         // Failure is null while the job runs, and empty if it has succeeded.
         if (input.Details.Work is { Failure: { Length: > 0 } failure } work && work.Round == procedure.Round)
             return CommitFailure(state.Record, procedure, failure);
-        return new CopyStep.Replace(procedure);
+        var primaryEnd = state.Record.Primary is { } primary ? state.GetReportedPosition(primary) : default;
+        return new CopyStep.Replace(procedure) { PrimaryEnd = primaryEnd };
     }
 
     /// <summary>
