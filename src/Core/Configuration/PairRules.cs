@@ -79,17 +79,6 @@ internal static class PairRules
     }
 
     /// <summary>
-    /// Whether the sender's report about a node counts. In a pair a remote node's report about a member does not,
-    /// because the remote node can outlive both members and would report to each that the other has left.
-    /// </summary>
-    public static bool MayReportOn(ClusterConfiguration cluster, NodeId sender, NodeId node)
-    {
-        if (!cluster.Quorum.TwoNode) return true;
-        var isRemoteReportOnMember = cluster.RemoteNodes.Contains(sender) && !cluster.RemoteNodes.Contains(node);
-        return !isRemoteReportOnMember;
-    }
-
-    /// <summary>
     /// Whether remote nodes are fenced only after one half of a pair has won, because they may work for either half.
     /// </summary>
     public static bool RemoteNodesFollowWinner(ClusterConfiguration cluster) => cluster.Quorum.TwoNode;

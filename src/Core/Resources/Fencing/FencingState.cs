@@ -233,8 +233,11 @@ internal sealed class FencingState(NodeId self, ClusterConfiguration configurati
     {
         Invariant.That(from != self);
         _lastNoticeViews[from.Index] = notice.View;
-        var credibleFacts = notice.Facts.Where(fact => PairRules.MayReportOn(configuration, from, fact.Node));
-        notice = notice with { Facts = [.. credibleFacts] };
+
+        // The facts of a remote node do not count. It can outlive every store that knew of a later incarnation of the
+        // node, which would then wrongly count as off (scenario a-remote-node-is-no-witness-that-another-is-off). In a
+        // pair it would also report to each member that the other has left.
+        if (configuration.RemoteNodes.Contains(from)) notice = notice with { Facts = [] };
         if (View is null || notice.View.CompareTo(View.Id) > 0)
         {
             _earlyNotices[from.Index] = notice;
