@@ -59,7 +59,7 @@ public sealed class SwitchoverTests
         var now =
             Assert.IsAssignableFrom<IPlanningManager>(trial["n3"].Stack?.Of<IManager>()).Overview.PartialSituation;
         var state = Assert.IsType<DatabaseState>(now.Databases?[0]);
-        var (node, _, copy) = state.Reports[1];
+        var (node, _, copy, _) = state.Reports[1];
         copy = why switch
         {
             "it is waiting" => copy with { IsStreaming = false },
