@@ -95,7 +95,7 @@ internal sealed partial record DatabaseRecord(
     /// <summary>Whether an election may count on that copy for a write, now or after the undo of an upgrade.</summary>
     public bool ReliesOn(CopyName copy) =>
         Primary == copy || Holders.Contains(copy) || Near.Contains(copy)
-        || (Former is { } former && (former.Primary == copy || former.Holders.Contains(copy)));
+        || (Former is { } saved && (saved.Primary == copy || saved.Holders.Contains(copy)));
 
     /// <summary>Whether a copy holds a different database than the cluster's.</summary>
     public bool IsForeign(LocalCopy copy) =>
