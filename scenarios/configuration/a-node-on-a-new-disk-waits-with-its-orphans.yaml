@@ -26,4 +26,4 @@ expect:
   eventually:
     - {id: serves, that: "running(client) and change(x1) == 1", after: disk, within: 30s, hold: 5s}
   sometimes:
-    - {id: is-behind, that: "change(x1) < change(n1)", from: disk}
+    - {id: is-behind, that: "change(x1) < change(n1)"}

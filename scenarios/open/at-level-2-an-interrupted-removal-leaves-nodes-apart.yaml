@@ -28,6 +28,8 @@ steps:
   - {after: 2s, unplug: n1, for: 3s}
 
 expect:
+  # The status advises the remedy, so the exemption missed-change would otherwise cover this wait.
+  no-exemptions: [converges]
   always:
     - {id: runs-once, that: "active(app) <= 1"}
   eventually:
