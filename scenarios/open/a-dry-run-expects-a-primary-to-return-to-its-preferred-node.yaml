@@ -10,6 +10,8 @@ outcome: fail
 
 cluster:
   nodes: {n1: {}, n2: {}}
+  fencing:
+    - {id: pdu, agent: "sim:power-switch"}
   resources:
     - {id: g3, agent: "ocf:heartbeat:Dummy", clone: {promotable: true}, prefer: {n2: 1}}
 
