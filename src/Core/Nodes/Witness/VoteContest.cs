@@ -18,7 +18,7 @@ namespace Ocf.Nodes;
 /// The claimant's side (its partition) is ranked against each rival, which is another live side that may claim the vote
 /// too. <see cref="Side.GetRank"/> lists the criteria.
 /// </item>
-/// <item>The claim is deferred while a rival may still beat it, but only until the timeout.</item>
+/// <item>The claim is deferred while a rival may still beat it, but only for a limited time.</item>
 /// </list>
 /// </remarks>
 internal sealed class VoteContest
@@ -59,7 +59,7 @@ internal sealed class VoteContest
 
     /// <summary>
     /// Decides on the claim in the given node's last report. An eligible claim is granted if it beats every rival or
-    /// has waited for the timeout, unless one of its members is already in a later view.
+    /// has waited long enough, unless one of its members is already in a later view.
     /// </summary>
     public VoteVerdict JudgeClaim(Instant now, NodeId node, GrantLedger ledger, ulong witnessIdentity, VoteTerms terms)
     {
@@ -74,16 +74,24 @@ internal sealed class VoteContest
         var membersInLaterView =
             FilterNodes(live & report.Members, reporter => reporter.Report.View.Packed > report.View.Packed);
         var isObsolete = !membersInLaterView.IsEmpty;
-        var isOverdue = now - claimedAt >= TimeSpan.FromMilliseconds(terms.TimeoutMs);
 
         // Compare the claimant's worst case with each rival's best case: heuristics that are still running count as
         // failed for the claimant, and as passed for a rival.
         var liveInSameView = FilterNodes(live, reporter => reporter.Report.View == report.View);
         var ownSide = BuildSide(report.Members, liveInSameView, pendingScore: FailedScore);
-        var beatsAllRivals = now >= trustedAt
-            && EnumerateRivals(report, live, ledger, witnessIdentity).All(rival => ownSide.Beats(rival, terms));
-        return !isObsolete && (beatsAllRivals || isOverdue) ? verdict : verdict with { Outcome = VoteOutcome.Deferred };
+        var beatsAllRivals =
+            EnumerateRivals(report, live, ledger, witnessIdentity).All(rival => ownSide.Beats(rival, terms));
+        var isOverdue = now - claimedAt >= GetLongestDeferral(terms, beatsAllRivals);
+        var mayWin = (beatsAllRivals && now >= trustedAt) || isOverdue;
+        return mayWin && !isObsolete ? verdict : verdict with { Outcome = VoteOutcome.Deferred };
     }
+
+    /// <summary>
+    /// Returns the timeout, or for a claim that a rival may beat, at least two leases. That rival may need one lease to
+    /// notice the split, and one to be trusted (scenario <c>an-unplugged-node-loses-a-quorum-disk-that-returns</c>).
+    /// </summary>
+    private static TimeSpan GetLongestDeferral(VoteTerms terms, bool beatsAllRivals) =>
+        TimeSpan.FromMilliseconds(beatsAllRivals ? terms.TimeoutMs : Math.Max(terms.TimeoutMs, 2L * terms.LeaseMs));
 
     /// <summary>Returns the best case for each rival side.</summary>
     private IEnumerable<Side> EnumerateRivals(

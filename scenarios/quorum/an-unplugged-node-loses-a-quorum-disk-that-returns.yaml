@@ -1,12 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: not known yet. The quorum disk is away when n1 loses its carrier, and then votes for n1.
 ocf: 1
-name: an-unplugged-node-wins-a-quorum-disk-that-returns
-summary: The cable of n1 is pulled while the quorum disk is away. n1 then gets the vote of the disk, and fences the healthy n2.
-tags: [no-needless-fencing]
+name: an-unplugged-node-loses-a-quorum-disk-that-returns
+summary: The cable of n1 is pulled while the quorum disk, which has a short timeout, is away. The healthy n2 gets its vote.
+tags: [quorum, fencing]
 seeds: 79098855..79098904
 limit: 5m
-outcome: fail
 
 cluster:
   nodes: {n1: {}, n2: {}}
@@ -21,6 +19,7 @@ steps:
   - at: 0s
     crash: {node: n1, down-for: 1ms}
   - at: 105s
+    id: pull
     unplug: n1
   - at: 105s
     fail-witness: {}
@@ -28,8 +27,8 @@ steps:
 
 expect:
   always:
-    - {id: runs-once, that: "active(g1) <= 2"}
+    - {id: n2-is-spared, that: "not fenced(n2)"}
   eventually:
-    - {id: starts, that: "running(g1)", within: 100s}
+    - {id: n2-wins, that: "quorate(n2) and fenced(n1)", after: pull, within: 100s}
   sometimes:
-    - {id: reached, that: "not quorate(n2)"}
+    - {id: waits, that: "not quorate(n2)", from: 105s}
