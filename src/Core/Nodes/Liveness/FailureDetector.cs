@@ -97,7 +97,9 @@ internal sealed class FailureDetector(
         var wasHeardBefore = peer.WasEverHeard;
         var previousHeardAt = peer.LastHeard;
         Invariant.That(wasHeardBefore || peer.Detector is null); // Each incarnation of a peer gets a new detector.
-        var isFresh = peer.Receive(now, heartbeat.Round, Timing.Token, forgivesOutage: !UsesFastDetection);
+        var isFresh = peer.Receive(
+            now, heartbeat.Round, Timing.Token, forgivesOutage: !UsesFastDetection,
+            isRateUnknown: Timing.IsInTransition);
         if (!isFresh) return false;
         peer.HasSlowProcessor = heartbeat.HasSlowProcessor;
 
@@ -152,15 +154,11 @@ internal sealed class FailureDetector(
     /// <summary>Updates which links count as lossy. Called once for each heartbeat of this node.</summary>
     public void UpdateLossyLinks(Instant now)
     {
-        if (Timing.IsInTransition)
-        {
-            ResetWhileIntervalChanges(now);
-            return;
-        }
+        if (Timing.IsInTransition) AdvanceTransition(now);
 
         // Without a verdict (null), a link keeps its previous state.
         foreach (var peer in others)
-            if (this[peer].UpdateLossVerdict(now, Timing.Token) is { } isBad)
+            if (this[peer].UpdateLossVerdict(now, Timing.Token, Timing.IsInTransition) is { } isBad)
                 Lossy = isBad ? Lossy + peer : Lossy - peer;
         Invariant.That(others.Contains(Lossy));
     }
@@ -225,20 +223,17 @@ internal sealed class FailureDetector(
     }
 
     /// <summary>
-    /// Discards the link statistics while the heartbeat interval is changing, because they were learned at the old
-    /// interval. No link counts as lossy meanwhile, because none could show that it has recovered.
+    /// Advances a change of the heartbeat interval. The link detectors are discarded, because they have learned the old
+    /// interval.
     /// </summary>
-    private void ResetWhileIntervalChanges(Instant now)
+    private void AdvanceTransition(Instant now)
     {
         Invariant.That(Timing.IsInTransition);
         Timing.AdvanceTransition(now);
         Processor.HeartbeatInterval = Timing.Heartbeat;
-        Lossy = NodeSet.Empty;
         foreach (var peer in others)
         {
-            this[peer].ForgetLosses();
-
-            // AdvanceTransition may just have ended the transition. Only then do the links get new detectors.
+            // The links get new detectors only if the transition has just ended.
             var needsNewDetector = !Timing.IsInTransition && this[peer].WasEverHeard;
             this[peer].Detector = needsNewDetector ? createLinkDetector?.Invoke(peer) : null;
         }

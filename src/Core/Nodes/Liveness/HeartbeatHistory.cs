@@ -31,6 +31,10 @@ internal struct HeartbeatHistory
     private ulong _arrivalCounters;
     private ulong _newestRound;
 
+    // How many heartbeats of the newest round have arrived, and whether one of the round before it did too.
+    private int _countInNewestRound;
+    private bool _wasPreviousRoundHeard;
+
     /// <summary>The history of a peer that has lost no heartbeat.</summary>
     public static HeartbeatHistory AllReceived => new() { _arrivalCounters = OneInEveryCounter << BitsPerCounter };
 
@@ -54,19 +58,31 @@ internal struct HeartbeatHistory
     /// numbers its rounds itself, so neither a pause at either end nor a wrong clock makes a heartbeat stale.
     /// </summary>
     /// <param name="round">The heartbeat's round, or zero from a release that does not number rounds.</param>
-    public bool TryRecord(ulong round)
+    /// <param name="isRateUnknown">
+    /// Whether the peer may send at another rate than this node. The window then advances by the peer's rounds, and not
+    /// by <see cref="AdvanceInterval"/> (scenario <c>lossy-links-are-noticed-while-the-token-changes</c>).
+    /// </param>
+    public bool TryRecord(ulong round, bool isRateUnknown = false)
     {
         if (round > 0 && round < _newestRound) return false;
-        _newestRound = round;
+        if (round != _newestRound)
+        {
+            // A round beside a missing one is skipped, because its losses may be part of an outage.
+            var isNextRound = _countInNewestRound > 0 && round == _newestRound + 1;
+            if (isRateUnknown && isNextRound && _wasPreviousRoundHeard) AppendNewestRound();
+            _newestRound = round;
+            _countInNewestRound = 0;
+            _wasPreviousRoundHeard = isNextRound;
+        }
+
+        if (_countInNewestRound < HeartbeatsPerRound) _countInNewestRound++;
         var countInThisInterval = _arrivalCounters & 0b11;
-        if (countInThisInterval < 2) _arrivalCounters++;
+        if (!isRateUnknown && countInThisInterval < 2) _arrivalCounters++;
         return true;
     }
 
     /// <summary>Starts the next interval. Called at each heartbeat of this node.</summary>
     public void AdvanceInterval() => _arrivalCounters <<= BitsPerCounter;
-
-    public void ForgetLosses() => _arrivalCounters = AllReceived._arrivalCounters;
 
     /// <summary>
     /// Drops the most recent run of empty intervals, because a complete outage is not packet loss. Losses before the
@@ -82,5 +98,17 @@ internal struct HeartbeatHistory
         var remainingCounters = _arrivalCounters >> silentBits;
         var refilledCounters = OneInEveryCounter << (UsedBitCount - silentBits);
         _arrivalCounters = remainingCounters | refilledCounters;
+    }
+
+    /// <summary>Adds an interval for each heartbeat of the newest round, with the lost ones first.</summary>
+    private void AppendNewestRound()
+    {
+        var lostCount = HeartbeatsPerRound - _countInNewestRound;
+        _arrivalCounters &= ~0b11UL;
+        for (var i = 0; i < HeartbeatsPerRound; i++)
+        {
+            if (i >= lostCount) _arrivalCounters++;
+            AdvanceInterval();
+        }
     }
 }

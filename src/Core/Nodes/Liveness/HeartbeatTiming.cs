@@ -21,8 +21,8 @@ internal sealed class HeartbeatTiming(TimingOptions timing)
     public TimeSpan Heartbeat { get; private set; } = timing.Heartbeat;
 
     /// <summary>
-    /// Whether the peers may be sending at a different rate than this node, so that counting their heartbeats cannot
-    /// measure loss.
+    /// Whether the peers may be sending at a different rate than this node, so that this node's intervals cannot tell
+    /// how many of their heartbeats to expect.
     /// </summary>
     public bool IsInTransition { get; private set; }
 

@@ -93,13 +93,14 @@ internal struct PeerState
     /// <summary>
     /// Records the heartbeat with the sequence number <paramref name="round"/>. Returns false if it is stale, because a
     /// later one has already arrived. If <paramref name="forgivesOutage"/> is true, the heartbeats lost in one long
-    /// outage do not make the link lossy.
+    /// outage do not make the link lossy. <paramref name="isRateUnknown"/> is true while the token changes.
     /// </summary>
-    public bool Receive(Instant now, ulong round, TimeSpan token, bool forgivesOutage = false)
+    public bool Receive(
+        Instant now, ulong round, TimeSpan token, bool forgivesOutage = false, bool isRateUnknown = false)
     {
         Invariant.That(Incarnation > 0 && !HasDeparted);
         if (forgivesOutage && WasEverHeard && IsLate(now, token)) ForgiveOutage(now, token);
-        var isFresh = _beats.TryRecord(round);
+        var isFresh = _beats.TryRecord(round, isRateUnknown);
         if (!isFresh) return false;
         var isLinkComingUp = !WasEverHeard || now - SilentSince > token;
         if (isLinkComingUp)
@@ -124,8 +125,6 @@ internal struct PeerState
     public void RecordKeepAlive(Instant now, TimeSpan maxExtension) =>
         _keepAliveExtension = new TimeSpan(Math.Clamp((now - LastHeard).Ticks, 0, maxExtension.Ticks));
 
-    public void ForgetLosses() => _beats.ForgetLosses();
-
     /// <summary>
     /// Whether the peer's last heartbeat is older than half of the limit. If the limit is a token, which has five
     /// heartbeats, that means that two in a row are missing.
@@ -148,7 +147,7 @@ internal struct PeerState
     /// Reassesses the link at each heartbeat of this node. Returns true if it loses many heartbeats, false if almost
     /// none, and null to keep the previous verdict.
     /// </summary>
-    public bool? UpdateLossVerdict(Instant now, TimeSpan token)
+    public bool? UpdateLossVerdict(Instant now, TimeSpan token, bool isRateUnknown = false)
     {
         if (!WasEverHeard) return null;
         if (now - LastHeard > token)
@@ -159,7 +158,7 @@ internal struct PeerState
         }
 
         if ((now - _upSince).Ticks > token.Ticks * TokensToResetFlaps) _flapCount = 0;
-        _beats.AdvanceInterval();
+        if (!isRateUnknown) _beats.AdvanceInterval();
         if (_beats.MissedCount <= MissedToRecover) return false;
 
         // While the peer is late, the missing heartbeats may be the start of a partition, and say nothing about the
