@@ -1,19 +1,14 @@
-using Ocf.Configuration;
-
 namespace Ocf.Scenarios;
 
-/// <summary>Exempts a fence loop that the cluster file allows with a short <c>fence-loop-window</c>.</summary>
+/// <summary>Exempts the fencings of a node that tries again after a <c>fence-loop-window</c>.</summary>
 internal static class FenceLoopAllowedExemption
 {
     public static Exemption Definition { get; } = new(
         "fence-loop-allowed",
-        "The `fence-loop-window` is shorter than its default, and has passed since the node was last fenced. A window "
-        + "of 0s turns the protection from fence loops off.");
+        "A node with a lasting fault tries again after a `fence-loop-window` without a fencing, and may then be fenced "
+        + "twice more. A window of 0s turns the protection from fence loops off.");
 
-    public static bool Excuses(ITruth truth, TimeSpan sinceLastFencing)
-    {
-        var window = truth.Cluster.Properties.FenceLoopWindow;
-        var isShortened = window < ClusterProperties.Default.FenceLoopWindow;
-        return isShortened && sinceLastFencing >= window && truth.Exempts(Definition);
-    }
+    /// <param name="countSinceWindow">The node's fencings since it last went a whole window without one.</param>
+    public static bool Excuses(ITruth truth, int countSinceWindow, int maxFencings) =>
+        countSinceWindow <= maxFencings && truth.Exempts(Definition);
 }

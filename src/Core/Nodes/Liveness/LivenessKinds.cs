@@ -34,7 +34,7 @@ public static class LivenessKinds
         [
             typeof(ConnectivityChanged), typeof(PeerDiffers), typeof(PeerReconfigured), typeof(PeerLeft),
             typeof(DiskAsked), typeof(PeerJudged), typeof(NewerGenerationSeen), typeof(RivalsChanged),
-            typeof(RivalsGone), typeof(ImpairmentChanged),
+            typeof(RivalsGone), typeof(ImpairmentChanged), typeof(TimerWasLate),
         ],
         Tells = [typeof(GoodbyeSaid), typeof(NetworksJudged), typeof(IncarnationRefused)],
         // The component receives an event only after the writes that caused the event are on disk.

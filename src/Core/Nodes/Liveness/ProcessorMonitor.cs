@@ -1,5 +1,6 @@
 using System.Numerics;
 using Ocf.Configuration;
+using Ocf.Kernel;
 
 namespace Ocf.Nodes;
 
@@ -32,3 +33,6 @@ internal sealed class ProcessorMonitor(TimingOptions timing)
         else IsSlow = 4 * BitOperations.PopCount(_lateBits) >= HeartbeatHistory.WindowLength;
     }
 }
+
+/// <summary>This node's heartbeat timer has fired so late that the node cannot have been running.</summary>
+internal sealed record TimerWasLate(TimeSpan Delay) : Event;

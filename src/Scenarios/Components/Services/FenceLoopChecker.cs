@@ -21,6 +21,9 @@ internal sealed class FenceLoopChecker(IServiceTruth truth) : IChecker
     // By node: when it was last fenced.
     private readonly long[] _fencedAt = new long[truth.Cluster.Nodes.Count];
 
+    // By node: how often it was fenced since it last went a whole fence-loop-window without a fencing.
+    private readonly int[] _countsSinceWindow = new int[truth.Cluster.Nodes.Count];
+
     // The nodes that fencing has cut off and that are not yet restored, and those of them that no device confirmed.
     private NodeSet _cutOff;
     private NodeSet _unconfirmed;
@@ -51,10 +54,12 @@ internal sealed class FenceLoopChecker(IServiceTruth truth) : IChecker
             counts.All++;
             var sinceLastFencing = TimeSpan.FromTicks(entries[i].Time - _fencedAt[node.Index]);
             _fencedAt[node.Index] = entries[i].Time;
+            if (sinceLastFencing >= truth.Cluster.Properties.FenceLoopWindow) _countsSinceWindow[node.Index] = 0;
+            _countsSinceWindow[node.Index]++;
             if (counts.All <= MaxFencings) continue;
             var confirmedCount = counts.All - counts.Unconfirmed;
             if (UnconfirmedFencingExemption.Excuses(truth, confirmedCount, MaxFencings)) continue;
-            if (FenceLoopAllowedExemption.Excuses(truth, sinceLastFencing)) continue;
+            if (FenceLoopAllowedExemption.Excuses(truth, _countsSinceWindow[node.Index], MaxFencings)) continue;
             return $"{truth.Cluster.NameOf(node)} is fenced {counts.All} times without a new fault";
         }
 

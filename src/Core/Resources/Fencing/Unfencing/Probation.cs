@@ -35,6 +35,9 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     /// <summary>From this many relapses on, a node whose watchdog has no poison pill also withholds its vote.</summary>
     private const int RelapsesToWithholdVote = 2;
 
+    /// <summary>From this many relapses on, a single late timer restarts the period that must be healthy.</summary>
+    private const int RelapsesToCountLateTimers = 2;
+
     private static readonly FindingKind OnProbationFinding = new(
         "on-probation",
         "is on probation, because it was fenced while its links or its processor were degraded; it returns once they "
@@ -101,8 +104,11 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     /// <summary>
     /// Whether a watchdog fences this node, so that it reboots, or a device that cuts only its storage or network.
     /// </summary>
-    private bool CanReturnFromFencingUnaided => configuration.Fencing.Any(
-        device => (device.IsWatchdog || device.LeavesPower) && device.Targets.Contains(self));
+    private bool CanReturnFromFencingUnaided =>
+        CanUnfenceItself || configuration.Fencing.Any(device => device.IsWatchdog && device.Targets.Contains(self));
+
+    private bool CanUnfenceItself =>
+        configuration.Fencing.Any(device => device.LeavesPower && device.Targets.Contains(self));
 
     private bool HasWatchdogWithoutPill => configuration.FindWatchdog(self) is { IsPoisonPill: false };
 
@@ -136,6 +142,9 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
             case NodeLeaving:
                 _isLeaving = true;
                 break;
+            case TimerWasLate late when protocolLevel >= FeatureLevel.Admission:
+                OnLateTimer(now, late.Delay);
+                break;
             case ProbationDue:
                 _hasTimer = false;
                 break;
@@ -158,6 +167,22 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     {
         if (!decided.Quorate) RecordLostContact(now, configuration.MemberNodes);
         _quorumDecision = decided;
+    }
+
+    /// <summary>
+    /// Records a stall that may get this node fenced from its storage. A node that stalls only now and then is fenced
+    /// before its processor counts as slow. One stall may be an accident, so it only counts as a relapse. Another is a
+    /// suspicion (scenario <c>a-node-that-keeps-stalling-tries-again-after-each-window</c>).
+    /// </summary>
+    private void OnLateTimer(Instant now, TimeSpan delay)
+    {
+        if (_record.Relapses >= RelapsesToCountLateTimers) _healthySince = now;
+        var mayBeFenced = 2 * delay > configuration.Timing.Token && CanUnfenceItself;
+        if (!mayBeFenced || !IsProbationPossible || _record.IsInForce) return;
+        _record = _record == EmptyRecord
+            ? _record with { Boot = _boot, Relapses = 1 }
+            : _record with { Boot = _boot, Peers = configuration.MemberNodes - self };
+        _recordRenewedAt = now;
     }
 
     private void OnConnectivityChanged(Instant now, Connectivity connectivity)
@@ -359,7 +384,9 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
 /// </summary>
 /// <param name="Boot">The boot in which that happened.</param>
 /// <param name="Peers">The peers at the other end of the bad links; empty once the problem is over.</param>
-/// <param name="Relapses">How many times in a row the node was fenced for either reason.</param>
+/// <param name="Relapses">
+/// How many times in a row the node was fenced for either reason. A first stall counts as one.
+/// </param>
 /// <param name="IsInForce">The node is on probation.</param>
 [Wire(18, 32), Since(FeatureLevel.Admission)]
 internal sealed partial record ProbationRecord(

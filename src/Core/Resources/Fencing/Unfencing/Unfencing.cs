@@ -132,6 +132,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
         [
             typeof(ViewInstalled), typeof(QuorumDecided), typeof(StorageUnused), typeof(Reconfigured),
             typeof(ConnectivityChanged), typeof(NodeLeaving), typeof(AdmissionChanged), typeof(StorageStillUsed),
+            typeof(TimerWasLate),
         ],
         Raises = [typeof(StorageChanged), typeof(RestartsAwaited), typeof(PeersIgnored)],
         Tells = [typeof(StorageLifeOver), typeof(UnfencingLearned)],
@@ -252,7 +253,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
             case AccessDue or AdmissionChanged:
                 // Outdated or irrelevant: the conditions above do not hold.
                 break;
-            case ConnectivityChanged or NodeLeaving or ProbationDue:
+            case ConnectivityChanged or NodeLeaving or TimerWasLate or ProbationDue:
                 // The probation handles these below.
                 break;
             default:
