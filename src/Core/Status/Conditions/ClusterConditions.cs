@@ -76,7 +76,12 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
     public bool? IsQuorate(NodeId node)
     {
         var summary = GetNodeSummary(node);
-        var sharesOwnQuorum = summary.Name == Details.Node || (summary.IsMember && snapshot.ConfirmedView is not null);
+        if (summary.Name == Details.Node) return Details.IsQuorate;
+
+        // A view without quorum may list a remote node that is still attached to a member of another partition
+        // (scenario a-minority-does-not-know-whether-a-remote-node-has-quorum).
+        var mayBeAttachedElsewhere = summary.IsRemote && !Details.IsQuorate;
+        var sharesOwnQuorum = summary.IsMember && snapshot.ConfirmedView is not null && !mayBeAttachedElsewhere;
         if (sharesOwnQuorum) return Details.IsQuorate;
         return snapshot.CanSpeakForCluster ? false : null;
     }
