@@ -107,7 +107,8 @@ internal sealed class DryRunChecker(World world) : IChecker
         if (isForcedMove) answerParts[0] = answerParts[0] with { Objection = "" };
         if (!isQuiet || answerParts[0].Outcome != OperatorOutcome.Done) return;
         var predicted = new PredictedState(world, answerParts);
-        _comparison = new Comparison(sent, Now, predicted, ComputeInputFingerprint(predicted)) { ChangedAt = Now };
+        var fingerprint = ComputeInputFingerprint(predicted, coordinator);
+        _comparison = new Comparison(sent, Now, predicted, coordinator, fingerprint) { ChangedAt = Now };
     }
 
     /// <summary>Compares the command's answer with the prediction.</summary>
@@ -276,12 +277,14 @@ internal sealed class DryRunChecker(World world) : IChecker
     /// <summary>
     /// Returns a fingerprint of the planning inputs that may change without an operator's command: the revision of the
     /// cluster file, the attributes and the tickets. If it changes during a comparison, the prediction is out of date.
-    /// It is read from a node that the command leaves running.
+    /// It is read from a node that the command leaves running. The coordinator is preferred, because it answers before
+    /// the others know of a change (scenario <c>a-dry-run-cannot-know-the-score-of-a-new-instance</c>).
     /// </summary>
-    private string ComputeInputFingerprint(PredictedState predicted)
+    private string ComputeInputFingerprint(PredictedState predicted, SimNode coordinator)
     {
-        if (world.Nodes.FirstOrDefault(node => node.IsRunning && !predicted.EndingNodes.Contains(node.Id))?.Stack
-            is not { } stack) return "";
+        var source = world.Nodes.Prepend(coordinator)
+            .FirstOrDefault(node => node.IsRunning && !predicted.EndingNodes.Contains(node.Id));
+        if (source?.Stack is not { } stack) return "";
         var endingNodeNames = predicted.EndingNodes.Select(world.Configuration.NameOf);
         var attributes = stack.Of<IAttributes>().All.Changes
             .Where(
@@ -314,7 +317,8 @@ internal sealed class DryRunChecker(World world) : IChecker
     {
         var command = comparison.Sent.Command;
         if (world.Truth.Lifetimes.MayHaveExpired(command.Resource, command.Until)) return true;
-        if (ComputeInputFingerprint(comparison.Predicted) != comparison.InputFingerprint) return true;
+        var fingerprint = ComputeInputFingerprint(comparison.Predicted, comparison.Coordinator);
+        if (fingerprint != comparison.InputFingerprint) return true;
 
         // The coordinator may not yet have known of an admission shortly before the command.
         var wasNodeAdmitted = _lastAdmissionAt > comparison.SentAt - QuietPeriodTicks;
@@ -325,7 +329,8 @@ internal sealed class DryRunChecker(World world) : IChecker
         $"'{CommandTimelineEntries.FormatCommand(comparison.Sent.Command, world.Configuration)}' differs from its dry "
         + $"run: {difference}";
 
-    private sealed record Comparison(SentCommand Sent, long SentAt, PredictedState Predicted, string InputFingerprint)
+    private sealed record Comparison(
+        SentCommand Sent, long SentAt, PredictedState Predicted, SimNode Coordinator, string InputFingerprint)
     {
         /// <summary>
         /// How the actual state last differed from the prediction; null if it did not, or was in transit.

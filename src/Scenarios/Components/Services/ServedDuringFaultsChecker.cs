@@ -172,9 +172,20 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
         if (part.Role == Role.Started || running.IsEmpty) return nodes;
         if (part.Role == Role.Unpromoted) return nodes - truth.PromotedOn(lastMember.Index);
 
-        // The part needs a primary. In strict mode, a database serves only with a standby beside its primary.
-        var needsStandby =
-            lastMember.IsDatabase && DatabaseSettings.FromResource(lastMember).Mode == ReplicationMode.Strict;
-        return needsStandby && running.Count < 2 ? NodeSet.Empty : runnable.FindForPromotion(part.Group, nodes);
+        // The part needs a primary.
+        return LacksRequiredStandby(lastMember, running) ? NodeSet.Empty : runnable.FindForPromotion(part.Group, nodes);
+    }
+
+    /// <summary>
+    /// Whether the resource is a database in strict mode, whose primary has no standby that may be synchronous
+    /// (scenario <c>a-strict-database-waits-beside-a-never-synchronous-standby</c>).
+    /// </summary>
+    private bool LacksRequiredStandby(Resource resource, NodeSet running)
+    {
+        if (!resource.IsDatabase) return false;
+        var settings = DatabaseSettings.FromResource(resource);
+        var standbys = running - truth.PromotedOn(resource.Index);
+        var candidates = standbys.Where(node => !settings.IsNeverSync(truth.Cluster.NameOf(node)));
+        return settings.Mode == ReplicationMode.Strict && (running.Count < 2 || candidates.IsEmpty);
     }
 }

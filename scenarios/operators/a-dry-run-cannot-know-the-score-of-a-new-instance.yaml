@@ -1,12 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: not known yet. The dry run expects the preference of n2 to move the primary, which stays on n1.
 ocf: 1
-name: a-dry-run-expects-a-primary-to-return-to-its-preferred-node
-summary: The dry run of 'unstandby' says that the primary will move to the node that it slightly prefers. The primary stays where it is.
-tags: [true-dry-run]
+name: a-dry-run-cannot-know-the-score-of-a-new-instance
+summary: The dry run of 'unstandby' assumes the primary's score for the new instance, and so predicts a move. The agent sets a lower one, and the primary stays.
+tags: [operator]
 seeds: 1..50
 limit: 2m
-outcome: fail
 
 cluster:
   nodes: {n1: {}, n2: {}}
