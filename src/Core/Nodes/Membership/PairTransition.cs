@@ -98,6 +98,12 @@ internal sealed class PairTransition
             RequiredNodes = generation.Founders;
             LastPairView = 0;
         }
+
+        // A restored node that joins a recovery brings no log, and must not wait for the nodes that the recovery has
+        // given up (scenario a-restored-node-joins-a-recovery-without-the-lost-node).
+        if (started is { Generation: { Role: GenerationRole.Joiner } recovery, History.IsNew: true }
+            && RequiredNodes.Overlaps(recovery.Lost))
+            RequiredNodes = NodeSet.Empty;
     }
 
     public void OnReconfigured(ClusterConfiguration previous, ClusterConfiguration next)
