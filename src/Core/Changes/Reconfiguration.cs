@@ -160,6 +160,8 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
 
     NodeSet IChangeStatus.AwaitedRemovals => _follower.AwaitedRemovals;
 
+    bool IChangeStatus.IsOwnRemovalUnconfirmed => _localStage.IsRemovalUnconfirmed;
+
     public void Step(in Input input, Effects effects)
     {
         if (input.Event is CallEnded ended)

@@ -292,6 +292,7 @@ public sealed class StatusBuilder
         // Otherwise only a wait for quorum can be reported. There is none if all configured members are present, and a
         // remote node does not judge quorum.
         if (Stack.Context.IsRemote || _members.Contains(_cluster.MemberNodes)) return [];
+        if (changes is { IsOwnRemovalUnconfirmed: true }) return [waitFinder.DescribeOwnRemovalWait()];
         var quorum = Stack.Of<IQuorum>();
         // Advise nothing if the cluster has a second, diverged history (a rival). Another recovery would split the
         // cluster further, and the node's warning about that history has its own remedy.

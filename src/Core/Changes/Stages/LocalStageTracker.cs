@@ -41,6 +41,9 @@ internal sealed class LocalStageTracker(ChangeContext context, RevisionFollower 
     /// <summary>The removal of this node is under way.</summary>
     public bool IsBeingRemoved { get; set; }
 
+    /// <summary>Whether this node has started with a removal that no member has reported.</summary>
+    public bool IsRemovalUnconfirmed => _startedAsRemoved && IsRemoved && _latestStage.Revision == 0;
+
     private bool IsRemoved => _latestStage.Stage == NodeStage.Removed;
 
     public void Step(in Input input, Effects effects)

@@ -10,4 +10,7 @@ internal interface IChangeStatus
 
     /// <summary>The nodes that a committed revision removes, while this node waits for them to be off.</summary>
     NodeSet AwaitedRemovals { get; }
+
+    /// <summary>Whether this node has left for its removal, and no member has reported the outcome since.</summary>
+    bool IsOwnRemovalUnconfirmed { get; }
 }

@@ -106,6 +106,14 @@ internal sealed class Waits(
             [.. confirmAdvice, .. startAdvice, .. AcceptedRecoveryAdvice]);
     }
 
+    /// <summary>
+    /// Describes the wait of a node that has left for its removal. Only a member can complete the removal or call it
+    /// off (scenario <c>a-node-that-left-for-its-removal-asks-for-its-peer</c>).
+    /// </summary>
+    public AdvisedWait DescribeOwnRemovalWait() => CreateWait(
+        ClusterSubject, $"this node has left for its removal, and has no answer from {FormatNames(AbsentNodes)}",
+        AbsentNodes.Select(AdviseStart).Take(WaitSummary.MaxRemedies));
+
     /// <summary>Lists the waits of a quorate partition in which every member has reported.</summary>
     /// <param name="fenceHistory">The last attempts to fence, oldest first.</param>
     public IEnumerable<AdvisedWait> FindWaits(
