@@ -17,7 +17,6 @@ steps:
   - {at: 15s, id: load, for: 24m, slow: {node: n1, takes: "pareto(6ms, 1.1)"}}
 
 expect:
-  invariants: [no-fence-loop]
   always:
     - {id: runs-once, that: "active(app) <= 1"}
   eventually:

@@ -19,7 +19,6 @@ steps:
   - {at: 44s, slow: {node: n2, takes: 20ms..80ms}}
 
 expect:
-  invariants: [true-conditions]
   always:
     - {id: runs-once, that: "active(app) <= 1"}
   eventually:

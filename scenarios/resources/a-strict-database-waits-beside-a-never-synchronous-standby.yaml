@@ -18,7 +18,7 @@ steps:
   - {at: 200s, id: return, power-on: n2}
 
 expect:
-  invariants: [served-during-faults]
+  invariants: [default, served-during-faults]
   always:
     - {id: one-primary, that: "promoted(pg) <= 1"}
   eventually:
