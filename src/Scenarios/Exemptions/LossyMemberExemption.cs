@@ -18,7 +18,6 @@ internal static class LossyMemberExemption
         if (answer is { Fact: "stable", Reported: false }) return !lossyMembers.IsEmpty;
         return lossyMembers.Contains(answer.QueriedNode) && !view.Nodes.Where(HasLeftOutQueriedNode).IsEmpty;
 
-        bool HasLeftOutQueriedNode(NodeId peer) =>
-            truth.Quorate(peer) && truth.ViewOf(peer)?.Contains(answer.QueriedNode) == false;
+        bool HasLeftOutQueriedNode(NodeId peer) => truth.ViewOf(peer)?.Contains(answer.QueriedNode) == false;
     }
 }

@@ -12,7 +12,7 @@ internal static class StaleDecisionExemption
     public static Exemption Definition { get; } = new(
         "stale-decision",
         "A node acts on what was decided before a command, a commit or the loss of quorum reached it: in an earlier "
-        + "view, or for the one or two tokens that a disk may hold an action back.");
+        + "view, for the one or two tokens that a disk may hold an action back, or as it resumes from a pause.");
 
     /// <summary>
     /// Excuses, for invariant L3 (operators-answered), a node that acts in a view from before the command.
@@ -34,6 +34,18 @@ internal static class StaleDecisionExemption
     /// </summary>
     public static bool ExcusesOrder(IServiceTruth truth, ActionRequest request) =>
         truth.LastFaultAt >= request.At && truth.Exempts(Definition);
+
+    /// <summary>
+    /// Excuses, for invariant S17 (constraints-hold), a start whose request has waited for more than a token on a node
+    /// that has just resumed (scenario <c>a-paused-node-carries-out-a-start-that-was-waiting</c>).
+    /// </summary>
+    public static bool ExcusesStartAfterPause(IServiceTruth truth, StartedAction start)
+    {
+        var token = truth.Cluster.Timing.Token.Ticks;
+        var hasRequestWaited = start.Order.At != 0 && truth.Now - start.Order.At > token;
+        var hasJustResumed = truth.Now - truth.SoundSince(start.Node) <= token;
+        return hasRequestWaited && hasJustResumed && truth.Exempts(Definition);
+    }
 
     /// <summary>
     /// Excuses, for invariant S15 (no-forbidden-start), a start that may have been decided before the ticket change,

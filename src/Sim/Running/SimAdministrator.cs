@@ -75,11 +75,12 @@ internal sealed class SimAdministrator(World world, IScenarioHost host, Action<V
         if (TryReplaceDivergedDisks(statusNode)) return true;
         var waits = StatusBuilder.ReadWaits(new HostFacts(stack, statusNode.Date, MachineFacts.Simulated));
         var chosenRemedies = waits.Select(ChooseRemedy).OfType<Advice>().Distinct().ToList();
+        if (chosenRemedies is []) chosenRemedies = FindStandbyCleanups(stack);
         if (chosenRemedies is []) return false;
         _rounds++;
         // A cluster-wide wait comes first, and is often the cause of the others. So if there is one, this round applies
         // only the first remedy.
-        var hasClusterWideWait = waits[0].Subject == WaitSummary.ClusterSubject;
+        var hasClusterWideWait = waits is [{ Subject: WaitSummary.ClusterSubject }, ..];
         foreach (var advice in hasClusterWideWait ? chosenRemedies[..1] : chosenRemedies)
         {
             _attempts[advice] = _attempts.GetValueOrDefault(advice) + 1;
@@ -89,6 +90,21 @@ internal sealed class SimAdministrator(World world, IScenarioHost host, Action<V
         }
 
         return true;
+    }
+
+    /// <summary>
+    /// Returns a cleanup for each failure that keeps a node in standby. If only a clone lacks an instance for that, the
+    /// status has no wait, but its finding <c>resource-failed</c> advises the cleanup
+    /// (scenario <c>an-operator-cleans-up-a-clone-that-has-put-a-node-in-standby</c>).
+    /// </summary>
+    private List<Advice> FindStandbyCleanups(Stack stack)
+    {
+        if (stack.Of<IManager>() is not IPlanningManager { Overview.CurrentSituation: { } situation }) return [];
+        var cleanups =
+            from resource in situation.Configuration.Resources
+            where !situation.Table.Demanding(resource.Index, OnFail.Standby).IsEmpty
+            select Advice.AdviseCommand(OperatorAction.Cleanup, resource.Id);
+        return [.. cleanups.Where(each => CanApply(each) && _attempts.GetValueOrDefault(each) < MaxAttempts)];
     }
 
     /// <summary>

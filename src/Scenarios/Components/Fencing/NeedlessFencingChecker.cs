@@ -179,7 +179,7 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
         var rivals = truth.RemoteNodes.Contains(entry.Target)
             ? (truth.Cluster.MemberNodes - entry.By).Where(IsSound)
             : NodeSet.Of(entry.Target);
-        var mustRivalsLose = HasQuorumAlone(entry.By) || rivals.Where(HasMinorityOfZones) == rivals;
+        var mustRivalsLose = HasQuorumAlone(entry.By) || rivals.Where(IsInLosingMinority) == rivals;
         var isOnlyRequesterQuorate = rivals.Where(truth.Quorate).IsEmpty && mustRivalsLose;
         return !isOnlyRequesterQuorate && !rivals.Where(CouldFenceRequester).IsEmpty;
 
@@ -206,11 +206,12 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
     }
 
     /// <summary>
-    /// Returns whether the node's view loses by the zones. A witness only breaks a tie, so it cannot help that view
-    /// (scenario <c>a-zone-without-a-carrier-wins-against-half-a-zone</c>).
+    /// Returns whether the node's view loses by the zones or the votes. Except under <c>lms</c> a witness only breaks a
+    /// tie, so it cannot help that view (scenarios <c>a-zone-without-a-carrier-wins-against-half-a-zone</c> and
+    /// <c>half-of-the-votes-win-without-a-carrier-against-a-minority</c>).
     /// </summary>
-    private bool HasMinorityOfZones(NodeId node) =>
-        VoteMajority.HasZones(truth.Cluster) && truth.ViewOf(node) is { } view
+    private bool IsInLosingMinority(NodeId node) =>
+        truth.Cluster.Quorum.Device?.Algorithm != DeviceAlgorithm.Lms && truth.ViewOf(node) is { } view
         && VoteMajority.CompareToRest(view.Nodes, truth.Cluster) < 0;
 
     /// <summary>

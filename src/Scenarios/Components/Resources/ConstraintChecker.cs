@@ -95,6 +95,7 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
             if (_unseenChangeExemption.ExcusesMissingPrerequisite(
                 startedAction.Order, dependency.First.Resource, prerequisiteNodes, IsMet))
                 continue;
+            if (StaleDecisionExemption.ExcusesStartAfterPause(truth, startedAction)) continue;
             return $"it follows {dependency.First.Describe(_newestFile)}, which is "
                 + (prerequisiteNodes.IsEmpty ? "on no node" : $"only on {_newestFile.NamesOf(prerequisiteNodes)}");
 
