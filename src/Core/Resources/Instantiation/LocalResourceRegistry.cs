@@ -347,10 +347,9 @@ internal abstract class LocalResourceRegistry
             if (orphan.Successor is { IsOrphan: true } deletedSuccessor)
                 orphan.SetSuccessor(deletedSuccessor.Successor);
 
-        // The other orphans keep their place in the stop order, under their neighbours' new ids.
-        foreach (var orphan in Orphans)
-            if (!newIdsByOldId.ContainsKey(orphan.Definition.Id))
-                orphan.FollowRenames(newIdsByOldId);
+        // The orphans keep their place in the stop order, under their neighbours' new ids. So does a renamed one, which
+        // its successor may fail to adopt (scenario a-renamed-user-stops-before-its-deleted-prerequisite).
+        foreach (var orphan in Orphans) orphan.FollowRenames(newIdsByOldId);
     }
 
     /// <summary>
