@@ -26,6 +26,12 @@ internal abstract record WitnessOptions
     /// </summary>
     public TimeSpan Timeout { get; init; } = DefaultTimeout;
 
+    /// <summary>
+    /// Returns how long a node waits for the vote. The witness may defer a claim for the whole timeout, so its answer
+    /// needs a little longer (scenario <c>a-survivor-outwaits-a-short-timeout-of-the-quorum-disk</c>).
+    /// </summary>
+    internal TimeSpan GetVoteWait(TimingOptions timing) => Timeout + timing.Heartbeat;
+
     public HeuristicsOptions Heuristics { get; init; } = new();
 }
 

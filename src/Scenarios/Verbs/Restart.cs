@@ -148,7 +148,15 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
         // would be fenced endlessly. See the scenario a-node-that-is-switched-on-too-early-is-fenced-once-more.
         void PowerOnAfterFencing()
         {
-            host.Schedule(powerOnDelay, Start);
+            // The node may boot by itself and be fenced again meanwhile. That fencing gets its own delay
+            // (scenario a-restart-waits-for-the-second-fencing-of-its-node).
+            var hasBooted = false;
+            host.RunWhen(() => isFinished || host.Facts.HasPower(node), () => hasBooted = true);
+            host.Schedule(powerOnDelay, () =>
+            {
+                if (hasBooted && IsFencedOff(host, node)) PowerOnAfterFencing();
+                else Start();
+            });
             powerOnDelay =
                 OffAfterFencing + host.Cluster.LevelsOf(node).Select(each => each.Timeout).DefaultIfEmpty().Max();
         }

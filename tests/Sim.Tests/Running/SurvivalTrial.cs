@@ -91,9 +91,11 @@ internal sealed class SurvivalTrial
     {
         var resource = group.Members[0];
         var index = World.IndexOf(resource);
-        var isStrict = resource.IsDatabase && DatabaseSettings.FromResource(resource).Mode == ReplicationMode.Strict;
-        var lacksStandby = isStrict && World.Truth.Resource(index).ActiveOn.Count < 2;
-        return !World.Truth.Promotion(index).ActiveOn.IsEmpty && !lacksStandby;
+        var primaries = World.Truth.Promotion(index).ActiveOn;
+        var standbys = World.Truth.Resource(index).ActiveOn - primaries;
+        var lacksStandby = resource.IsDatabase
+            && DatabaseSettings.FromResource(resource).LacksRequiredStandby(World.Configuration, standbys);
+        return !primaries.IsEmpty && !lacksStandby;
     }
 
     private bool Step(long end)

@@ -211,10 +211,15 @@ public sealed class SwitchoverTests
             new ForcedPromotion(situation.Configuration, copies).ElectionObstacle);
     }
 
-    [Theory, InlineData("strict", true), InlineData("sync", false)]
-    public void The_loss_of_the_last_standby_is_an_outage_under_strict_replication(string mode, bool isOutage)
+    [Theory]
+    [InlineData("{at: 40s, standby: n3},", "strict", true)]
+    [InlineData("{at: 40s, standby: n3},", "sync", false)]
+    [InlineData("", "strict, never_sync: n3", true)]
+    [InlineData("", "strict", false)]
+    public void The_loss_of_the_last_standby_is_an_outage_under_strict_replication(
+        string steps, string mode, bool isOutage)
     {
-        var trial = Settle("{at: 40s, standby: n3},", $"{Database}, params: {{replication: {mode}}}");
+        var trial = Settle(steps, $"{Database}, params: {{replication: {mode}}}");
         var preview = trial.Call(trial["n3"], new PreviewCommand(OperatorAction.Standby, "n2", ""))[0];
         var consequences = Assert.IsType<Previewed>(preview).Consequences;
         Assert.Equal(isOutage, consequences.Any(each => each is { Kind: Consequence.Outage, IsHarmful: true }));

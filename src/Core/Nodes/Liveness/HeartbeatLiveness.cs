@@ -383,7 +383,7 @@ public sealed class HeartbeatLiveness(
         // Update the verdicts about this node's processor and disk, and about its links.
         var previousHeartbeat = _lastHeartbeats[self.Index];
         _failureDetector.Processor.OnTimer(timerDelay);
-        if (timerDelay > _failureDetector.Processor.Tolerance) effects.Raise(new TimerWasLate(timerDelay));
+        if (_failureDetector.Processor.WasLastTimerLate) effects.Raise(new TimerWasLate(timerDelay));
         _failureDetector.UpdateLossyLinks(now);
         _historyFilter.UpdateRivals(now, _peers, _failureDetector.Timing.Token, effects);
         if (_slowDiskDetector.TryStartTestWrite(now)) effects.Raise(DiskAsked.Instance);

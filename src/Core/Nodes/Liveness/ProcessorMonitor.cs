@@ -25,6 +25,9 @@ internal sealed class ProcessorMonitor(TimingOptions timing)
     /// <summary>A timer that fires more than this late shows that the node was not running.</summary>
     public TimeSpan Tolerance => new(HeartbeatInterval.Ticks / 4);
 
+    /// <summary>Whether the most recent timer was late.</summary>
+    public bool WasLastTimerLate => (_lateBits & 1) != 0;
+
     public void OnTimer(TimeSpan delay)
     {
         var lateBit = delay > Tolerance ? 1u : 0u;

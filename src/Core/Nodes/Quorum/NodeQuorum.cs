@@ -393,8 +393,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
 
         // The decision is pending while a node that has had quorum until now waits for the witness's vote.
         var lacksOnlyWitnessVote = canHaveQuorum && !hasAllVotes;
-        var witness = _context?.Configuration.Quorum.Witness;
-        var isPending = _voteWait.Update(View.Id, IsQuorate, lacksOnlyWitnessVote, witness, effects);
+        var isPending = _voteWait.Update(View.Id, IsQuorate, lacksOnlyWitnessVote, _context?.Configuration, effects);
         PublishDecision(new QuorumDecided(View, !IsWaiting && hasAllVotes) { IsPending = isPending }, effects);
         PublishServiceState(View, isPending, isBlockedOnlyByRival, effects);
 

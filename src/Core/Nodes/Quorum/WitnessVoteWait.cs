@@ -16,9 +16,9 @@ internal sealed class WitnessVoteWait
     /// <summary>Starts or ends the wait as needed, and returns whether it is in progress.</summary>
     /// <param name="hadQuorum">True if the previous decision was quorate.</param>
     /// <param name="lacksOnlyVote">True if the view lacks only the witness's vote for quorum.</param>
-    public bool Update(ViewId view, bool hadQuorum, bool lacksOnlyVote, WitnessOptions? witness, Effects effects)
+    public bool Update(ViewId view, bool hadQuorum, bool lacksOnlyVote, ClusterConfiguration? cluster, Effects effects)
     {
-        if (!lacksOnlyVote || witness is null)
+        if (!lacksOnlyVote || cluster?.Quorum.Witness is not { } witness)
         {
             _startedInView = null;
         }
@@ -26,7 +26,7 @@ internal sealed class WitnessVoteWait
         {
             // Quorum has just ended. In later views hadQuorum is false, so they leave the running wait as it is.
             _startedInView = view;
-            effects.After(witness.Timeout, new VoteOverdue(view));
+            effects.After(witness.GetVoteWait(cluster.Timing), new VoteOverdue(view));
         }
 
         return _startedInView is not null;

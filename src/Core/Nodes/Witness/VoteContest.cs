@@ -81,17 +81,19 @@ internal sealed class VoteContest
         var ownSide = BuildSide(report.Members, liveInSameView, pendingScore: FailedScore);
         var beatsAllRivals =
             EnumerateRivals(report, live, ledger, witnessIdentity).All(rival => ownSide.Beats(rival, terms));
-        var isOverdue = now - claimedAt >= GetLongestDeferral(terms, beatsAllRivals);
+        var mayLoseAsUnhealthy = !beatsAllRivals && report.Heuristics == HeuristicsResult.Failed;
+        var isOverdue = now - claimedAt >= GetLongestDeferral(terms, mayLoseAsUnhealthy);
         var mayWin = (beatsAllRivals && now >= trustedAt) || isOverdue;
         return mayWin && !isObsolete ? verdict : verdict with { Outcome = VoteOutcome.Deferred };
     }
 
     /// <summary>
-    /// Returns the timeout, or for a claim that a rival may beat, at least two leases. That rival may need one lease to
-    /// notice the split, and one to be trusted (scenario <c>an-unplugged-node-loses-a-quorum-disk-that-returns</c>).
+    /// Returns the timeout, or at least two leases for an unhealthy claimant that a rival may beat. That rival may need
+    /// one lease to notice the split, and one to be trusted
+    /// (scenario <c>an-unplugged-node-loses-a-quorum-disk-that-returns</c>).
     /// </summary>
-    private static TimeSpan GetLongestDeferral(VoteTerms terms, bool beatsAllRivals) =>
-        TimeSpan.FromMilliseconds(beatsAllRivals ? terms.TimeoutMs : Math.Max(terms.TimeoutMs, 2L * terms.LeaseMs));
+    private static TimeSpan GetLongestDeferral(VoteTerms terms, bool mayLoseAsUnhealthy) =>
+        TimeSpan.FromMilliseconds(mayLoseAsUnhealthy ? Math.Max(terms.TimeoutMs, 2L * terms.LeaseMs) : terms.TimeoutMs);
 
     /// <summary>Returns the best case for each rival side.</summary>
     private IEnumerable<Side> EnumerateRivals(

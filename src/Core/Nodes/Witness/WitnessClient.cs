@@ -311,7 +311,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     private void OnVoteRequested(Instant now, VoteWanted request, Effects effects)
     {
         _voteRequest = request;
-        _voteDeadline = now + Timeout;
+        _voteDeadline = now + (_options?.GetVoteWait(Timing) ?? Timeout);
         _voteNeededSince ??= now;
         PrepareNextClaim();
         ScheduleExtraPoll(TimeSpan.Zero, effects);

@@ -115,6 +115,10 @@ internal sealed record DatabaseSettings(ReplicationMode Mode, ulong MaxLagBytes,
 
     public bool IsNeverSync(string node) => NeverSyncNames.Any(each => NodeName.Same(each, node));
 
+    /// <summary>Whether commits wait, because the mode is strict and none of the standbys may be synchronous.</summary>
+    public bool LacksRequiredStandby(ClusterConfiguration cluster, NodeSet standbys) =>
+        Mode == ReplicationMode.Strict && standbys.Where(node => !IsNeverSync(cluster.NameOf(node))).IsEmpty;
+
     public NodeSet GetAllowedNodes(ClusterConfiguration cluster) =>
         cluster.MemberNodes.Where(node => AllowsNode(cluster.NameOf(node)));
 }

@@ -256,6 +256,19 @@ internal sealed class FenceAttempts(
         }
     }
 
+    /// <summary>
+    /// Counts the fencing of an incarnation for loop detection. If the node is now unsteady, reports that and sets the
+    /// timer that ends it.
+    /// </summary>
+    public void CountFencing(Instant now, NodeId node, ulong incarnation, Effects effects)
+    {
+        if (!configuration.AllNodes.Contains(node)) return;
+        var isUnsteady = loopDetector.RecordFencing(now, node, incarnation);
+        if (!isUnsteady) return;
+        effects.After(FenceLoopDetector.Window, new SteadyDue(node));
+        ReportState(effects);
+    }
+
     /// <summary>Reports changes of the fencing state to the other components.</summary>
     public void ReportState(Effects effects)
     {
@@ -446,6 +459,10 @@ internal sealed class FenceAttempts(
             attempt.Target, state.Self, attempt.Executor, level, attempt.TryNumber, outcome, now - attempt.StartedAt,
             text, attempt.Reason, repliedAt, attempt.Id);
         FenceHistoryWriter.SendToBacklog(entry, state.View, state.Self, effects);
+
+        // An unconfirmed try counts too, because a node may be back before its watchdog's reset is confirmed. It counts
+        // for the incarnation at which it was aimed (scenario a-resource-stays-on-a-node-that-was-reset-only-twice).
+        CountFencing(now, attempt.Target, attempt.Incarnation, effects);
         if (outcome == FenceOutcome.Confirmed)
         {
             _attempts[attempt.Target.Index] = null;

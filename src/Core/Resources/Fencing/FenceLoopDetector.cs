@@ -36,10 +36,10 @@ internal sealed class FenceLoopDetector(int nodeCount)
     /// <summary>
     /// Records a fencing. Returns true if the node is now unsteady, which lasts for another <see cref="Window"/>.
     /// </summary>
-    /// <param name="incarnation">The node's last known incarnation.</param>
+    /// <param name="incarnation">The incarnation at which the fencing was aimed.</param>
     public bool RecordFencing(Instant now, NodeId node, ulong incarnation)
     {
-        if (_countedIncarnations[node.Index] == incarnation) return false; // This incarnation is already counted.
+        if (_countedIncarnations[node.Index] >= incarnation) return false; // This incarnation is already counted.
         _countedIncarnations[node.Index] = incarnation;
         var times = _fencingTimes[node.Index] ??= new Queue<Instant>();
         times.Enqueue(now);

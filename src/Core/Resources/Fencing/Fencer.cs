@@ -227,7 +227,7 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
                 _absences.OnReport(input.From, absence);
                 break;
             case FenceReport report:
-                OnFenceReport(input.Now, report.Entry, effects);
+                OnFenceReport(report.Entry, effects);
                 break;
             case FenceOrdered ordered:
                 _attempts.OnFenceCommand(input.Now, input.From, ordered, effects);
@@ -365,10 +365,9 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
         if (_state.IsQuorate) _absences.OnQuorate(_state.HasAllNotices, effects);
     }
 
-    private void OnFenceReport(Instant now, FenceEntry entry, Effects effects)
+    private void OnFenceReport(FenceEntry entry, Effects effects)
     {
         _backlog.Add(entry, effects);
-        CountFencing(now, entry.Target, effects);
         effects.Raise(new FenceEnded(entry));
     }
 
@@ -481,20 +480,6 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
     }
 
     /// <summary>
-    /// Counts a fencing for loop detection. If the node is now unsteady, reports that and sets the timer that ends it.
-    /// </summary>
-    private void CountFencing(Instant now, NodeId node, Effects effects)
-    {
-        if (!_configuration.AllNodes.Contains(node)) return;
-        if (_state.View is not { } view) return;
-        var isUnsteady = _loopDetector.RecordFencing(now, node, view.LastLifeOf(node));
-        if (!isUnsteady) return;
-        Invariant.That(_loopDetector.Unsteady.Contains(node));
-        effects.After(FenceLoopDetector.Window, new SteadyDue(node));
-        _attempts.ReportState(effects);
-    }
-
-    /// <summary>
     /// Counts the new fencings in a notice. Every member counts them, because it may be the next coordinator.
     /// </summary>
     private void CountNewFencings(Instant now, OffNotice notice, Effects effects)
@@ -507,7 +492,7 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
             if (reason != OffReason.Fenced || !_configuration.AllNodes.Contains(node)) continue;
             var coversNewestIncarnation = incarnation >= view.LastLifeOf(node);
             var isNew = coversNewestIncarnation && !_state.HasEnded(node);
-            if (isNew) CountFencing(now, node, effects);
+            if (isNew) _attempts.CountFencing(now, node, incarnation, effects);
         }
     }
 
@@ -538,6 +523,7 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
     {
         if (_commands.OnFenceNode(request, effects) is not { } entry) return;
         AddToHistory(entry, effects);
+        _attempts.CountFencing(now, entry.Target, _state.View?.LastLifeOf(entry.Target) ?? 0, effects);
         _attempts.Reconcile(now, effects);
     }
 
@@ -597,7 +583,7 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
         if (result.Outcome == FenceOutcome.Confirmed)
         {
             _state.RecordFact(new OffFact(request.Target, request.Life, OffReason.Fenced), effects);
-            CountFencing(now, request.Target, effects);
+            _attempts.CountFencing(now, request.Target, request.Life, effects);
         }
 
         effects.Send(

@@ -161,7 +161,7 @@ internal static class Consequences
         // The copy of a node that detaches keeps running.
         var ids = FormatList(
             from each in dryRun.Before.Configuration.Resources
-            where DatabaseCopies.LosesLastStrictStandby(each, dryRun.Before.Table, dryRun.After.Table)
+            where DatabaseCopies.LosesLastStrictStandby(each, dryRun.Before, dryRun.After.Table)
             where !dryRun.Before.Table.RunningOn(each.Index).Overlaps(dryRun.Detached)
             select each.Id);
         if (ids != "")

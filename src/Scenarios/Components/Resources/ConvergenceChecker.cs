@@ -238,10 +238,7 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
         if (database.NodesInOpenProcedure is { IsEmpty: false } needed && (primary | standbys).Contains(needed))
             return $"the procedure of {resource.Id} does not end";
 
-        // In strict mode, commits wait as long as no running standby may become synchronous.
-        var settings = DatabaseSettings.FromResource(resource);
-        var mustWait = standbys.Where(node => !settings.IsNeverSync(truth.Cluster.NameOf(node))).IsEmpty
-            && settings.Mode == ReplicationMode.Strict;
+        var mustWait = DatabaseSettings.FromResource(resource).LacksRequiredStandby(truth.Cluster, standbys);
         return mustWait || database.Acknowledging.Overlaps(primary) ? null : $"{resource.Id} acknowledges no write";
     }
 

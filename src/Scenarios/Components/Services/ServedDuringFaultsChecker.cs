@@ -183,9 +183,9 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
     private bool LacksRequiredStandby(Resource resource, NodeSet running)
     {
         if (!resource.IsDatabase) return false;
-        var settings = DatabaseSettings.FromResource(resource);
-        var standbys = running - truth.PromotedOn(resource.Index);
-        var candidates = standbys.Where(node => !settings.IsNeverSync(truth.Cluster.NameOf(node)));
-        return settings.Mode == ReplicationMode.Strict && (running.Count < 2 || candidates.IsEmpty);
+
+        // A single copy is, or must become, the primary.
+        var standbys = running.Count < 2 ? NodeSet.Empty : running - truth.PromotedOn(resource.Index);
+        return DatabaseSettings.FromResource(resource).LacksRequiredStandby(truth.Cluster, standbys);
     }
 }

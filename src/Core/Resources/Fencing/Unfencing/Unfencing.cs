@@ -49,7 +49,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
     /// </summary>
     private static readonly TimeSpan FirstCheckTimeout = TimeSpan.FromSeconds(5);
 
-    /// <summary>The interval between calls to a device that is not open.</summary>
+    /// <summary>The interval between calls to a device that is not known to be open.</summary>
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(5);
 
     private static readonly TimeSpan CheckInterval = TimeSpan.FromMinutes(1);
@@ -143,7 +143,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
 
     IEnumerable<Finding> IFindingSource.Findings => _probation.Findings.Concat(
         from deviceState in _devices
-        where deviceState.Access is StorageAccess.Cut or StorageAccess.Unclear
+        where deviceState.Access == StorageAccess.Cut || deviceState.HasCheckFailed
         let why = ExplainMissingAccess(deviceState)
         select deviceState.Access == StorageAccess.Cut
             ? FencedFinding.About(deviceState.Device.Id, why)
@@ -271,6 +271,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
     private string ExplainMissingAccess(DeviceState deviceState)
     {
         if (deviceState.Problem != "") return deviceState.Problem;
+        if (deviceState.Access != StorageAccess.Cut) return "the check has failed";
         if (MayUnfence) return "it is being let in again";
         if (_probation.DelaysUnfencing) return "it is let in again after its probation";
         if (_isStorageUnused) return "it is let in again when it has quorum, or has waited 30 s for that";
@@ -428,6 +429,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
         // to an incarnation that has lost the storage and will never use it again.
         Invariant.That(deviceState.LastAction == PowerAction.Check || deviceState.Access == StorageAccess.Cut);
         deviceState.Problem = reply.Reason;
+        deviceState.HasCheckFailed = reply.Outcome is not (PowerOutcome.On or PowerOutcome.Off);
         var previousAccess = deviceState.Access;
         switch (deviceState.LastAction, reply.Outcome)
         {
@@ -455,8 +457,8 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
 
         deviceState.IsCheckedSinceJoin = _hasJoined;
         Invariant.That(previousAccess != StorageAccess.Cut || deviceState.Access == StorageAccess.Cut);
-        var nextCallDelay =
-            deviceState.Access == StorageAccess.Open ? GetCheckInterval(deviceState, now) : RetryInterval;
+        var isKnownOpen = deviceState is { Access: StorageAccess.Open, HasCheckFailed: false };
+        var nextCallDelay = isKnownOpen ? GetCheckInterval(deviceState, now) : RetryInterval;
         effects.After(nextCallDelay, new AccessDue(deviceState.LastCallId));
     }
 
@@ -575,6 +577,12 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
         /// <summary>Whether the answer that decides this node's access is still missing.</summary>
         public bool IsAnswerAwaited =>
             Access == StorageAccess.Asked || (Access == StorageAccess.Open && !IsCheckedSinceJoin);
+
+        /// <summary>
+        /// Whether the last reply did not show the access. An open access stays open then, so that a broken device
+        /// stops no resource, but the node warns (scenario <c>a-failing-storage-check-is-reported</c>).
+        /// </summary>
+        public bool HasCheckFailed { get; set; }
 
         public long LastCallId { get; set; }
 

@@ -86,9 +86,19 @@ internal sealed class NodeFailureForecast(
     private Loss? FindLossOfCommits(ResourceGroup group, Situation afterRecovery)
     {
         var database = group.Members.FirstOrDefault(
-            each => DatabaseCopies.LosesLastStrictStandby(each, beforeFailure.Table, afterRecovery.Table));
+            each => DatabaseCopies.LosesLastStrictStandby(each, beforeFailure, afterRecovery.Table));
         if (database is null) return null;
         const string reason = "its commits would wait, because strict replication needs a standby";
+
+        // If a standby remains, the parameter never_sync names it.
+        var standbys = afterRecovery.Table.RunningOn(database.Index)
+            - afterRecovery.Table.In(database.Index, ResourceState.Promoted);
+        if (!standbys.IsEmpty)
+        {
+            const string remedy = "remove a node from 'never_sync', or set 'replication=sync'";
+            return new Loss(group.Id, IsDown: false, new Diagnosis(OutageCause.Constraint, reason, remedy));
+        }
+
         var hasThirdCopy = DatabaseSettings.FromResource(database).GetAllowedNodes(Cluster).Count > 2;
         var diagnosis = hasThirdCopy
             ? new Diagnosis(OutageCause.NoReplica, reason, "let another node run its copy")

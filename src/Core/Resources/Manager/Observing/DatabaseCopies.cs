@@ -123,14 +123,19 @@ internal sealed class DatabaseCopies(
             situation is { Quorate: true, IsStale: false });
 
     /// <summary>
-    /// Whether a database with strict replication keeps a primary and loses its last standby, so that all commits wait.
+    /// Whether a database with strict replication keeps a primary and loses its last standby that may be synchronous,
+    /// so that all commits wait.
     /// </summary>
-    public static bool LosesLastStrictStandby(Resource resource, ResourceTable before, ResourceTable after) =>
-        resource.IsDatabase
-        && before.RunningOn(resource.Index).Count > 1
-        && after.RunningOn(resource.Index).Count == 1
-        && !after.In(resource.Index, ResourceState.Promoted).IsEmpty
-        && DatabaseSettings.FromResource(resource).Mode == ReplicationMode.Strict;
+    public static bool LosesLastStrictStandby(Resource resource, Situation before, ResourceTable after)
+    {
+        if (!resource.IsDatabase || after.In(resource.Index, ResourceState.Promoted).IsEmpty) return false;
+        var settings = DatabaseSettings.FromResource(resource);
+        var hadSeveralCopies = before.Table.RunningOn(resource.Index).Count > 1;
+        return hadSeveralCopies && !LacksStandby(before.Table) && LacksStandby(after);
+
+        bool LacksStandby(ResourceTable table) => settings.LacksRequiredStandby(
+            before.Configuration, table.RunningOn(resource.Index) - table.In(resource.Index, ResourceState.Promoted));
+    }
 
     public DatabaseSummary Summarize() => new(
         resource.Id,

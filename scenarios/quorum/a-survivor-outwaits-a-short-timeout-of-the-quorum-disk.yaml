@@ -1,12 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: VoteContest defers the claim while the dead node's lease runs, and the wait for the vote ends at the timeout.
 ocf: 1
 name: a-survivor-outwaits-a-short-timeout-of-the-quorum-disk
-summary: Adaptive detection finds a node dead before its lease at the quorum disk has ended. The survivor's short timeout passes, and it stops a resource.
-tags: [no-needless-fencing]
+summary: Adaptive detection finds a node dead before its lease at the quorum disk has ended. The survivor keeps its resources until the vote arrives.
+tags: [quorum]
 seeds: 1..50
 limit: 5m
-outcome: fail
 
 cluster:
   nodes: [n1, n2]

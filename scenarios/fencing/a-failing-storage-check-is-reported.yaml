@@ -1,12 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: Unfencing.OnReply keeps the access open when a check fails, and reports no finding for that.
 ocf: 1
-name: a-failing-storage-check-leaves-the-health-ok
-summary: A restarted node is cut from its storage, and the device then fails. The node's checks of its access fail, and the health stays OK.
-tags: [no-false-ok]
+name: a-failing-storage-check-is-reported
+summary: A restarted node is cut from its storage, and the device then fails. The node warns for as long as its checks fail.
+tags: [fencing]
 seeds: 79112351..79112400
 limit: 2m
-outcome: fail
 
 cluster:
   nodes: [n1, n2]

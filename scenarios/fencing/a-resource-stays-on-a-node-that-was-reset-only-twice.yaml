@@ -1,13 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: probably Fencer.CountFencing, which counts the incarnation that the view knows when a long wait for a watchdog
-# ends. n1 would then count as fenced three times, so that resources prefer other nodes.
 ocf: 1
-name: a-resource-leaves-a-node-that-was-reset-only-twice
-summary: The watchdog of n1 resets it twice. When another node returns much later, a healthy resource moves there from n1.
-tags: [no-needless-fencing]
+name: a-resource-stays-on-a-node-that-was-reset-only-twice
+summary: The watchdog of n1 resets it twice, and n1 returns before either reset is confirmed. That is no fence loop, so a resource stays there.
+tags: [fencing]
 seeds: 79117512..79117561
 limit: 3m
-outcome: fail
 
 cluster:
   nodes: [n1, n2, n3]
