@@ -13,6 +13,7 @@ internal sealed class SlowDiskDetector(TimingOptions timing)
     private const int TokensBetweenWrites = 5;
     private const int SlowWritesToBecomeSlow = 2;
     private const int FastWritesToRecover = 3;
+    private const int TokensToHang = SlowWritesToBecomeSlow;
 
     // When the next test write is due; null before the first heartbeat.
     private Instant? _nextWriteAt;
@@ -23,6 +24,13 @@ internal sealed class SlowDiskDetector(TimingOptions timing)
     private int _consecutiveFastWrites;
 
     public bool IsSlow { get; private set; }
+
+    /// <summary>
+    /// Returns how soon after its start a node reports a slow disk: the delay of the first test, the longest writes,
+    /// and a token for the heartbeats.
+    /// </summary>
+    public static TimeSpan GetTimeToFirstVerdict(TimingOptions timing) =>
+        (TokensBetweenWrites + SlowWritesToBecomeSlow * TokensToHang + 1) * timing.Token;
 
     public void ApplyTiming(TimingOptions next) => timing = next;
 
@@ -37,7 +45,7 @@ internal sealed class SlowDiskDetector(TimingOptions timing)
         {
             // The last write is still pending, and may never complete. So count the disk as slow once the write has
             // hung for two token timeouts, which stands in for the two slow writes that are normally needed.
-            var hangLimit = SlowWritesToBecomeSlow * timing.Token;
+            var hangLimit = TokensToHang * timing.Token;
             if (now - startedAt > hangLimit) IsSlow = true;
             return false;
         }

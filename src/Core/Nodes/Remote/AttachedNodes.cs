@@ -25,11 +25,7 @@ namespace Ocf.Nodes;
 /// </remarks>
 internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configuration) : IComponent, IDescribed
 {
-    /// <summary>After this many missed deadlines in a row, a remote node with a slow disk stays out.</summary>
-    private const int MissesToGiveUp = 3;
-
-    // By node index: how many views in a row a remote node has not accepted in time.
-    private readonly int[] _missedDeadlines = new int[NodeSet.Capacity];
+    private readonly SlowRemoteTracker _slowRemotes = new();
     private readonly RefusalTracker _temporaryRefusals = new(configuration.AllNodes, configuration.Timing.Consensus);
 
     // Decides which members must not coordinate the next view ("demotes" them), because they cannot reach a remote
@@ -173,7 +169,8 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
         var coordinatedView =
             _lastDecision is { Quorate: true, View: var view } && view.Coordinator == self ? view : null;
         if (coordinatedView is not null) CheckAttachments(now, connectivity, coordinatedView, effects);
-        var nodes = FindAttachableNodes(connectivity, coordinatedView);
+        _slowRemotes.NoticeRestarts(now, connectivity, configuration.Timing, effects);
+        var nodes = FindAttachableNodes(now, connectivity, coordinatedView);
         var membersToDemote = _handoverPolicy.FindMembersToDemote(now, connectivity, coordinatedView, effects);
         var request = _lastRequest with { Nodes = nodes, Yielding = membersToDemote };
         var isCoordinatedViewOutdated = coordinatedView is { Level: >= FeatureLevel.RemoteNodes }
@@ -202,7 +199,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     /// Returns the remote nodes that the next view should list. <paramref name="coordinatedView"/> is the view with
     /// quorum that this node coordinates, or null.
     /// </summary>
-    private NodeSet FindAttachableNodes(Connectivity connectivity, View? coordinatedView)
+    private NodeSet FindAttachableNodes(Instant now, Connectivity connectivity, View? coordinatedView)
     {
         var nodes =
             (connectivity.Reachable & configuration.RemoteNodes) - _temporaryRefusals.RefusedNodes - _nodesBeingRemoved;
@@ -221,7 +218,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
             // Leave out a node whose heartbeat is from an older incarnation than the view records (LastLifeOf). Before
             // the first view the right side is null, so the comparison is false.
             var isOldIncarnation = connectivity.Said[node.Index].Incarnation < _lastDecision?.View.LastLifeOf(node);
-            if (isOldIncarnation || IsPersistentlySlow(node, connectivity)) nodes -= node;
+            if (isOldIncarnation || _slowRemotes.StaysOut(now, node, connectivity)) nodes -= node;
         }
 
         return nodes;
@@ -262,21 +259,13 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
             else if (hasConfirmed)
             {
                 _temporaryRefusals.Reset(NodeSet.Of(node));
-                _missedDeadlines[node.Index] = 0;
+                _slowRemotes.OnViewAccepted(node);
             }
             else if (isOverdue && !_temporaryRefusals.RefusedNodes.Contains(node))
             {
                 _temporaryRefusals.Refuse(node, now, effects);
-                _missedDeadlines[node.Index]++;
+                _slowRemotes.OnDeadlineMissed(node, heartbeat.Incarnation);
             }
         }
     }
-
-    /// <summary>
-    /// Whether a remote node keeps missing the deadline and reports a slow disk. It stays out while that lasts, because
-    /// each view that lists it cancels its fencing and blocks all plans until the deadline
-    /// (scenario a-remote-node-with-a-slow-disk-holds-up-no-start).
-    /// </summary>
-    private bool IsPersistentlySlow(NodeId node, Connectivity connectivity) =>
-        _missedDeadlines[node.Index] >= MissesToGiveUp && connectivity.SlowDisks.Contains(node);
 }

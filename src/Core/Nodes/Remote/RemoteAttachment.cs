@@ -21,7 +21,8 @@ namespace Ocf.Nodes;
 /// <para>
 /// This folder attaches remote nodes, which run resources without voting. <c>RemoteAttachment</c> runs on the remote
 /// node, and <c>AttachedNodes</c> on the members. <c>RemoteHandoverPolicy</c> looks for a coordinator that reaches them
-/// better, and <c>RivalAttachments</c> chooses between the halves of a split pair.
+/// better, and <c>RivalAttachments</c> chooses between the halves of a split pair. <c>SlowRemoteTracker</c> keeps out
+/// those with a slow disk.
 /// </para>
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
