@@ -13,6 +13,7 @@ internal sealed class SlowDiskDetector(TimingOptions timing)
     private const int TokensBetweenWrites = 5;
     private const int SlowWritesToBecomeSlow = 2;
     private const int FastWritesToRecover = 3;
+    private const int TestsToTrust = 4;
     private const int TokensToHang = SlowWritesToBecomeSlow;
 
     // When the next test write is due; null before the first heartbeat.
@@ -26,11 +27,12 @@ internal sealed class SlowDiskDetector(TimingOptions timing)
     public bool IsSlow { get; private set; }
 
     /// <summary>
-    /// Returns how soon after its start a node reports a slow disk: the delay of the first test, the longest writes,
-    /// and a token for the heartbeats.
+    /// Returns how long after its start a node's report of a healthy disk can be trusted: the intervals of several
+    /// tests, the longest writes, and a token for the heartbeats. An erratic disk often passes a single test
+    /// (scenario <c>a-remote-node-with-an-erratic-disk-is-not-reset-again-and-again</c>).
     /// </summary>
-    public static TimeSpan GetTimeToFirstVerdict(TimingOptions timing) =>
-        (TokensBetweenWrites + SlowWritesToBecomeSlow * TokensToHang + 1) * timing.Token;
+    public static TimeSpan GetTimeToTrustedVerdict(TimingOptions timing) =>
+        (TestsToTrust * TokensBetweenWrites + SlowWritesToBecomeSlow * TokensToHang + 1) * timing.Token;
 
     public void ApplyTiming(TimingOptions next) => timing = next;
 

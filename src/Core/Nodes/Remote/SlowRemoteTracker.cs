@@ -17,12 +17,19 @@ internal sealed class SlowRemoteTracker
     // By node index.
     private readonly Suspicion[] _suspicions = new Suspicion[NodeSet.Capacity];
 
-    public void OnViewAccepted(NodeId node) => _suspicions[node.Index] = default;
+    /// <summary>
+    /// Ends the row of misses, but the next incarnation remains suspect. A slow disk is sometimes fast enough, and by
+    /// then the node may have been told to reset (scenario <c>one-timely-view-does-not-clear-a-slow-remote-node</c>).
+    /// </summary>
+    public void OnViewAccepted(NodeId node) => _suspicions[node.Index] = _suspicions[node.Index] with { Misses = 0 };
 
     public void OnDeadlineMissed(NodeId node, ulong incarnation)
     {
         var previous = _suspicions[node.Index];
-        _suspicions[node.Index] = previous with { Misses = previous.Misses + 1, Incarnation = incarnation };
+        _suspicions[node.Index] = previous with
+        {
+            Misses = previous.Misses + 1, Incarnation = incarnation, HasEverMissed = true,
+        };
     }
 
     /// <summary>
@@ -35,9 +42,11 @@ internal sealed class SlowRemoteTracker
         {
             var suspicion = _suspicions[node.Index];
             var incarnation = connectivity.Said[node.Index].Incarnation;
-            if (suspicion.Misses == 0 || incarnation <= suspicion.Incarnation) continue;
-            var testDuration = SlowDiskDetector.GetTimeToFirstVerdict(timing);
-            _suspicions[node.Index] = new Suspicion(MissesToGiveUp, incarnation, TestedAt: now + testDuration);
+            var isSuspect = suspicion.Misses > 0 || suspicion.HasEverMissed;
+            if (!isSuspect || incarnation <= suspicion.Incarnation) continue;
+            var testDuration = SlowDiskDetector.GetTimeToTrustedVerdict(timing);
+            _suspicions[node.Index] =
+                new Suspicion(MissesToGiveUp, incarnation, HasEverMissed: false, TestedAt: now + testDuration);
             effects.After(testDuration, LookDue.Instance);
         }
     }
@@ -51,6 +60,7 @@ internal sealed class SlowRemoteTracker
 
     /// <param name="Misses">How many views in a row the node has not accepted in time.</param>
     /// <param name="Incarnation">The newest incarnation that is under suspicion.</param>
+    /// <param name="HasEverMissed">Whether that incarnation has missed any deadline.</param>
     /// <param name="TestedAt">From when that incarnation's report of its disk can be trusted.</param>
-    private readonly record struct Suspicion(int Misses, ulong Incarnation, Instant TestedAt);
+    private readonly record struct Suspicion(int Misses, ulong Incarnation, bool HasEverMissed, Instant TestedAt);
 }
