@@ -94,7 +94,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
     /// members may need two views, each with a grace period (<c>Patience</c>) and an agreement, and a witness's vote.
     /// </summary>
     private TimeSpan DetachTimeout => 2 * configuration.Timing.Patience + 2 * configuration.Timing.Consensus
-        + (configuration.Quorum.Witness?.Timeout ?? TimeSpan.Zero);
+        + (configuration.Quorum.Witness?.GetVoteWait(configuration.Timing) ?? TimeSpan.Zero);
 
     public void Step(in Input input, Effects effects)
     {
