@@ -93,9 +93,7 @@ internal sealed class SurvivalTrial
         var index = World.IndexOf(resource);
         var primaries = World.Truth.Promotion(index).ActiveOn;
         var standbys = World.Truth.Resource(index).ActiveOn - primaries;
-        var lacksStandby = resource.IsDatabase
-            && DatabaseSettings.FromResource(resource).LacksRequiredStandby(World.Configuration, standbys);
-        return !primaries.IsEmpty && !lacksStandby;
+        return !primaries.IsEmpty && !StrictReplicationRule.MustWait(World.Configuration, resource, standbys);
     }
 
     private bool Step(long end)

@@ -229,6 +229,16 @@ public sealed class SwitchoverTests
         Assert.Equal(losses, trial.Fail(trial["n2"], losses));
     }
 
+    [Theory]
+    [InlineData("{at: 40s, standby: n3},", "strict", "let another node run its copy")]
+    [InlineData("", "strict, never_sync: n3", "remove a node from 'never_sync', or set 'replication=sync'")]
+    public void The_remedy_for_waiting_commits_fits_their_cause(string steps, string mode, string remedy)
+    {
+        var trial = Settle(steps, $"{Database}, params: {{replication: {mode}}}");
+        var survival = trial.Ask(trial["n3"]).Single(each => each.Node == "n2");
+        Assert.Equal(remedy, Assert.Single(survival.Outages).Remedy);
+    }
+
     [Fact]
     public void A_detached_copy_that_prevents_a_switchover_is_named()
     {

@@ -238,7 +238,7 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
         if (database.NodesInOpenProcedure is { IsEmpty: false } needed && (primary | standbys).Contains(needed))
             return $"the procedure of {resource.Id} does not end";
 
-        var mustWait = DatabaseSettings.FromResource(resource).LacksRequiredStandby(truth.Cluster, standbys);
+        var mustWait = StrictReplicationRule.MustWait(truth.Cluster, resource, standbys);
         return mustWait || database.Acknowledging.Overlaps(primary) ? null : $"{resource.Id} acknowledges no write";
     }
 

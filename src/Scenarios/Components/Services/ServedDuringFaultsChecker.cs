@@ -172,20 +172,9 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
         if (part.Role == Role.Started || running.IsEmpty) return nodes;
         if (part.Role == Role.Unpromoted) return nodes - truth.PromotedOn(lastMember.Index);
 
-        // The part needs a primary.
-        return LacksRequiredStandby(lastMember, running) ? NodeSet.Empty : runnable.FindForPromotion(part.Group, nodes);
-    }
-
-    /// <summary>
-    /// Whether the resource is a database in strict mode, whose primary has no standby that may be synchronous
-    /// (scenario <c>a-strict-database-waits-beside-a-never-synchronous-standby</c>).
-    /// </summary>
-    private bool LacksRequiredStandby(Resource resource, NodeSet running)
-    {
-        if (!resource.IsDatabase) return false;
-
-        // A single copy is, or must become, the primary.
-        var standbys = running.Count < 2 ? NodeSet.Empty : running - truth.PromotedOn(resource.Index);
-        return DatabaseSettings.FromResource(resource).LacksRequiredStandby(truth.Cluster, standbys);
+        // The part needs a primary. A single copy is, or must become, that primary.
+        var standbys = running.Count < 2 ? NodeSet.Empty : running - truth.PromotedOn(lastMember.Index);
+        var mustWait = StrictReplicationRule.MustWait(truth.Cluster, lastMember, standbys);
+        return mustWait ? NodeSet.Empty : runnable.FindForPromotion(part.Group, nodes);
     }
 }

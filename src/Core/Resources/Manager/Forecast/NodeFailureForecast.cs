@@ -91,9 +91,7 @@ internal sealed class NodeFailureForecast(
         const string reason = "its commits would wait, because strict replication needs a standby";
 
         // If a standby remains, the parameter never_sync names it.
-        var standbys = afterRecovery.Table.RunningOn(database.Index)
-            - afterRecovery.Table.In(database.Index, ResourceState.Promoted);
-        if (!standbys.IsEmpty)
+        if (!DatabaseCopies.FindStandbys(database, afterRecovery.Table).IsEmpty)
         {
             const string remedy = "remove a node from 'never_sync', or set 'replication=sync'";
             return new Loss(group.Id, IsDown: false, new Diagnosis(OutageCause.Constraint, reason, remedy));

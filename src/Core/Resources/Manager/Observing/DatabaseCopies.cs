@@ -133,9 +133,13 @@ internal sealed class DatabaseCopies(
         var hadSeveralCopies = before.Table.RunningOn(resource.Index).Count > 1;
         return hadSeveralCopies && !LacksStandby(before.Table) && LacksStandby(after);
 
-        bool LacksStandby(ResourceTable table) => settings.LacksRequiredStandby(
-            before.Configuration, table.RunningOn(resource.Index) - table.In(resource.Index, ResourceState.Promoted));
+        bool LacksStandby(ResourceTable table) =>
+            settings.LacksRequiredStandby(before.Configuration, FindStandbys(resource, table));
     }
+
+    /// <summary>Returns the nodes on which the database runs and is not promoted.</summary>
+    public static NodeSet FindStandbys(Resource resource, ResourceTable table) =>
+        table.RunningOn(resource.Index) - table.In(resource.Index, ResourceState.Promoted);
 
     public DatabaseSummary Summarize() => new(
         resource.Id,
