@@ -5,10 +5,10 @@ internal static class OpenElectionExemption
 {
     public static Exemption Definition { get; } = new(
         "open-election",
-        "A dry run has said that the winner of a database's election is not known, because copies must start first. "
-        + "If another copy than the predicted one wins, resources that are tied to the database may stop, and the "
-        + "places of other resources are not compared. The database must still run on the predicted nodes, and have "
-        + "one primary.");
+        "A dry run has said that the winner of a database's election is not known, and copies must start first, or "
+        + "the predicted winner has reported that it replays WAL. If another copy wins, resources that are tied to the "
+        + "database may stop, and the places of other resources are not compared. The database must still run on the "
+        + "predicted nodes, and have one primary.");
 
     public static bool Excuses(ExemptionLog exemptions) => exemptions.GrantTo("L9", Definition);
 }

@@ -174,6 +174,8 @@ internal sealed class DryRunChecker(World world) : IChecker
     /// </summary>
     public void OnStreamBegun() => _lastStreamBegunAt = Now;
 
+    public void OnReplayReported(int database, NodeId node) => _comparison?.Predicted.OnReplayReported(database, node);
+
     /// <summary>Records a disturbance, which cancels a comparison that has not yet settled.</summary>
     public void OnDisturbed()
     {

@@ -22,6 +22,9 @@ internal sealed class PredictedState
     // The indices of the databases whose primary the dry run has declared unknown.
     private readonly List<int> _electingDatabases = [];
 
+    // The indices of the databases that have a cause to elect another copy: one starts, or the predicted one replays.
+    private readonly HashSet<int> _openElections = [];
+
     // The indices of the resources that a constraint ties to those databases. They may stop for another winner.
     private readonly HashSet<int> _tiedToElection = [];
 
@@ -92,6 +95,13 @@ internal sealed class PredictedState
         return true;
     }
 
+    /// <summary>Notes that a copy has reported that it replays WAL, for which an election may pass over it.</summary>
+    public void OnReplayReported(int database, NodeId node)
+    {
+        if (_promoted[database].Contains(node)) _openElections.Add(database);
+        _delayedState?.OnReplayReported(database, node);
+    }
+
     /// <summary>
     /// Describes how the actual state differs from the prediction. Returns null if it matches the state either before
     /// or after the delayed steps.
@@ -130,7 +140,8 @@ internal sealed class PredictedState
     }
 
     private bool IsExcusedByOtherWinner() =>
-        _electingDatabases.Exists(HasOtherPrimary) && OpenElectionExemption.Excuses(_world.Exemptions);
+        _electingDatabases.Exists(each => _openElections.Contains(each) && HasOtherPrimary(each))
+        && OpenElectionExemption.Excuses(_world.Exemptions);
 
     private bool HasOtherPrimary(int database) =>
         _world.Truth.Promotion(database).PresentOn is { Count: 1 } primary && primary != _promoted[database];
@@ -139,6 +150,8 @@ internal sealed class PredictedState
     private void RecordElections(IEnumerable<PreviewStep> steps)
     {
         var cluster = _world.Configuration;
+        var starts = steps.Where(step => step.Action == AgentAction.Start.Word());
+        _openElections.UnionWith(starts.Select(step => _world.IndexOf(step.Resource)));
         var promoted = steps.Where(step => step.Action == AgentAction.Promote.Word())
             .Select(step => cluster.Resources[_world.IndexOf(step.Resource)]);
         foreach (var database in promoted.Where(each => each.IsDatabase))

@@ -264,6 +264,7 @@ internal sealed class SimKeeper(
         var timeSincePublished = isQuiet ? TimeSpan.Zero : Node.Now - _publishedAt;
         var needsPublishing = report.NeedsPublishing(input.State?.ReportOf(nodeId), timeSincePublished);
         if (needsPublishing && _connection?.TryPublish(report) == true) _publishedAt = Node.Now;
+        if (report.Copy.IsReplaying) world.Truth.DryRuns.OnReplayReported(resource, nodeId);
         // The cluster has the current report of a server that has finished starting, so the start action may end.
         if (!needsPublishing && report.Copy.Server != ServerState.Starting) _startEndsAtMs = 0;
     }

@@ -178,8 +178,8 @@ internal static class Consequences
         if (ids != "")
             yield return new(
                 Consequence.Election,
-                $"elect the primary of {ids} once the copies have started; the winner is not known yet, so the primary "
-                + "and what follows it may get another node than these steps name",
+                $"elect the primary of {ids}; the winner is not known yet, so the primary and what follows it may get "
+                + "another node than these steps name",
                 IsHarmful: false);
     }
 

@@ -84,13 +84,13 @@ internal sealed class DryRun : IForecastLog
 
     /// <summary>
     /// The predicted promotions of databases for which another copy may be elected. The promotion scores follow from
-    /// what the copies report, and a copy that has yet to start has not reported how much WAL it has or must replay.
+    /// what the copies report once the primary has stopped, and until then nobody knows which must still replay WAL
+    /// (scenario <c>a-dry-run-does-not-know-which-standby-finishes-its-replay-first</c>).
     /// </summary>
     public IEnumerable<PlannedAction> UncertainPromotions =>
         from promotion in Actions
         where promotion.Action == AgentAction.Promote && !IsFavoredInElection(promotion)
         where After.Table.RunningOn(promotion.Resource).Count > 1
-        where Actions.Exists(each => each.Resource == promotion.Resource && each.Action == AgentAction.Start)
         select promotion;
 
     private ClusterConfiguration Cluster => Before.Configuration;
