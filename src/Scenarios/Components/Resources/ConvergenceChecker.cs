@@ -123,7 +123,8 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
 
     private bool MayLackQuorum(NodeSet members) =>
         MissedChangeExemption.Excuses(truth, members) || WaitsForAllExemption.Excuses(truth, members)
-        || EmptyDisksExemption.Excuses(truth, members) || QuorumMovedExemption.Excuses(truth, members);
+        || EmptyDisksExemption.Excuses(truth, members) || QuorumMovedExemption.Excuses(truth, members)
+        || NoStoreLeftExemption.Excuses(truth, members);
 
     private bool DependsOnAttributes(ResourceGroup group) =>
         (PlacementInfluences.GetFactors(truth.Cluster, group) & (PlacementFactors.Ticket | PlacementFactors.Attributes))

@@ -53,6 +53,7 @@ public static class ResourcesTestbed
         [
             UnclearCoreExemption.Definition, MissedChangeExemption.Definition, WaitsForAllExemption.Definition,
             EmptyDisksExemption.Definition, .. RecoveryExemptions.Exemptions, QuorumMovedExemption.Definition,
+            NoStoreLeftExemption.Definition,
             ReplicatedStateLostExemption.Definition, LeftAloneExemption.Definition,
         ],
     };
