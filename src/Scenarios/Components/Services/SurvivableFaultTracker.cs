@@ -19,6 +19,10 @@ internal sealed class SurvivableFaultTracker(IServiceTruth truth)
     // part of the system that a fault takes out: some nodes, the network and so on) are left out.
     private readonly List<InjectedFault> _currentFaults = [];
 
+    // The partitions that could have quorum when the network was last split; empty if it was not split since the
+    // cluster was last ready for a fault.
+    private IReadOnlyList<NodeSet> _sidesOfLastSplit = [];
+
     // Since when the cluster has been fully healthy; null while it is not.
     private long? _healthySince;
 
@@ -53,6 +57,7 @@ internal sealed class SurvivableFaultTracker(IServiceTruth truth)
         if (!isReadyForFault) return;
         _lastReadyAt = truth.Now;
         _currentFaults.Clear();
+        _sidesOfLastSplit = [];
     }
 
     /// <summary>
@@ -68,11 +73,24 @@ internal sealed class SurvivableFaultTracker(IServiceTruth truth)
         if (hasCommandSinceReady || !truth.Cluster.Properties.FencingEnabled || truth.IsClusterInMaintenance) return [];
         var nodes = truth.Nodes - truth.RemovedNodes;
         var isSingleNetworkFault = _currentFaults is [{ Domain.Kind: FailureDomainKind.Network }];
-        if (isSingleNetworkFault) return [.. FindPartitions(nodes - truth.RemoteNodes).Where(HaveQuorum)];
+        if (isSingleNetworkFault) return FindSurvivorsOfNetworkFault(nodes - truth.RemoteNodes);
         var hasOnlyNodeFaults = _currentFaults.TrueForAll(each => each.Domain.Kind == FailureDomainKind.Nodes);
         if (!hasOnlyNodeFaults) return [];
         var survivors = _currentFaults.Aggregate(nodes, (remaining, each) => remaining - each.Domain.Nodes);
         return HaveQuorum(survivors) ? [survivors] : [];
+    }
+
+    /// <summary>
+    /// Returns the partitions that may have quorum. While a member is off after a split has healed, those of the split
+    /// still apply (scenario <c>the-loser-of-a-healed-split-cannot-serve-while-it-is-off</c>).
+    /// </summary>
+    private IReadOnlyList<NodeSet> FindSurvivorsOfNetworkFault(NodeSet members)
+    {
+        var partitions = FindPartitions(members).Where(HaveQuorum).ToList();
+        var isSplit = !partitions.Contains(members);
+        if (isSplit) _sidesOfLastSplit = partitions;
+        var isAnyMemberOff = members.Where(truth.HasPower) != members;
+        return isAnyMemberOff && _sidesOfLastSplit.Count > 0 ? _sidesOfLastSplit : partitions;
     }
 
     /// <summary>
