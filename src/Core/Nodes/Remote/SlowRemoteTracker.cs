@@ -28,7 +28,9 @@ internal sealed class SlowRemoteTracker
         var previous = _suspicions[node.Index];
         _suspicions[node.Index] = previous with
         {
-            Misses = previous.Misses + 1, Incarnation = incarnation, HasEverMissed = true,
+            Misses = previous.Misses + 1,
+            Incarnation = incarnation,
+            HasEverMissed = true,
         };
     }
 
