@@ -11,8 +11,9 @@ namespace Ocf.Scenarios;
 /// In contrast, invariant L1 (converges) checks only after the last fault, and accepts the nodes as they are then.
 /// </summary>
 /// <remarks>
-/// The bound counts from the latest of four times: the start of the outage, the last fault, the last poll at which the
-/// constraints kept the service from the survivors, and the last poll at which an exemption excused the outage.
+/// The bound counts from the start of the outage or from the last fault, whichever is later. It begins anew at each
+/// poll at which there are no survivors, the constraints keep the service from them, or an exemption excuses the outage
+/// (scenario <c>the-bound-of-a-split-without-a-winner-begins-when-it-heals</c>).
 /// <para>
 /// A service consists of parts. Each part is a prefix of a resource group: the group's first few resources, which must
 /// run on one node in a given role.
@@ -29,6 +30,9 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
 
     // Whether the simulated operator has intervened during such an outage.
     private bool _hasNeededOperator;
+
+    // When a poll last found no survivors.
+    private long _lackedSurvivorsAt;
 
     // By service: when its constraints last kept it from the survivors during an outage.
     private readonly Dictionary<string, long> _blockedByConstraintsAt = [];
@@ -60,12 +64,14 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
         var hasOperatorIntervened = truth.Exemptions.InvariantAfterOperatorIntervention is not null;
         _hasNeededOperator |= _hadOutageAtLastPoll && hasOperatorIntervened;
         _hadOutageAtLastPoll = partitions.Count > 0 && FindOutages().Any();
+        if (partitions.Count == 0) _lackedSurvivorsAt = truth.Now;
         if (_hasReportedViolation || partitions.Count == 0) return null;
         _hasSeenSurvivableFault = true;
+        var survivableSince = Math.Max(_faults.LastFaultAt, _lackedSurvivorsAt);
         foreach (var (service, downSince) in FindOutages())
         {
             if (!IsAllowedToRun(service, partitions)) _blockedByConstraintsAt[service.Id] = truth.Now;
-            var lastObstacleAt = Math.Max(_faults.LastFaultAt, _blockedByConstraintsAt.GetValueOrDefault(service.Id));
+            var lastObstacleAt = Math.Max(survivableSince, _blockedByConstraintsAt.GetValueOrDefault(service.Id));
             var waited = new TimeSpan(truth.Now - Math.Max(downSince, lastObstacleAt));
             var bound = RecoveryBound.ForService(service, truth, _faults.LongestSyncTime);
             if (waited <= bound) continue;
