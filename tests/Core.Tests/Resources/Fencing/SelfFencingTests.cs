@@ -28,6 +28,19 @@ public sealed class SelfFencingTests
         Assert.Empty(node.Take<PowerCall>());
     }
 
+    /// <summary>A node that starts on an empty disk may reuse the id of a view that the requester is still in.</summary>
+    [Theory]
+    [InlineData(1, 1)]
+    [InlineData(2, 0)]
+    public void Only_a_member_of_the_view_is_granted_a_lease(byte requester, int grants)
+    {
+        var view = View(1, 0, 1);
+        var node = new ComponentBench(new SelfFencing(Self, Cluster()), Self)
+            .Deliver(new Started(1, [])).Deliver(new QuorumDecided(view, false));
+        node.Deliver(new NodeId(requester), new LeaseAsked(view.Id, Number: 7));
+        Assert.Equal(grants, node.Take<LeaseGranted>().Count());
+    }
+
     /// <summary>
     /// What an earlier process began may still run. A machine that has booted since then has obeyed the poison pill.
     /// </summary>

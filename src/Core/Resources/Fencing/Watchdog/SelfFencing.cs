@@ -165,7 +165,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
     {
         switch (input.Event)
         {
-            case LeaseAsked asked when asked.View == _quorumDecision?.View.Id:
+            case LeaseAsked asked when IsFromCurrentView(input.From, asked.View):
                 effects.Send(input.From, new LeaseGranted(asked.View, asked.Number));
                 break;
             case QuorumDecided decided:
@@ -198,15 +198,12 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
             case Event when _hasLeftCluster:
                 // Do not feed the watchdog again: that would rearm it, and reset a machine that has left.
                 break;
-            case LeaseGranted granted
-                when granted.View == _quorumDecision?.View.Id && !_quorumDecision.View.Contains(input.From):
-                effects.ReportInvalid(input.From, granted);
+            case LeaseGranted granted when !IsFromCurrentView(input.From, granted.View):
                 break;
-            case LeaseGranted granted when granted.View == _quorumDecision?.View.Id && granted.Number == _requestNumber:
+            case LeaseGranted granted when granted.Number == _requestNumber:
                 OnGranted(input.From, effects);
                 break;
-            case LeaseGranted granted
-                when granted.View == _quorumDecision?.View.Id && _spareLease.MatchesRequest(granted):
+            case LeaseGranted granted when _spareLease.MatchesRequest(granted):
                 if (_viewQuorum is not null) _spareLease.OnGranted(input.From, _viewQuorum);
                 break;
             case SpareLeaseDue due when _spareLease.IsGrantedForTimer(due) && _quorumDecision is { IsPending: true }:
@@ -248,6 +245,14 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
         // A lease lets resources start, so it must never be held without an armed watchdog.
         Invariant.That(!_holdsLease || _isRequestingLeases);
     }
+
+    /// <summary>
+    /// Whether a member of the current view has sent a message in that view. The id alone does not prove that, because
+    /// a node that starts on an empty disk may reuse the id of a view that the sender is still in
+    /// (scenario <c>a-late-lease-for-a-replaced-disk-blames-no-peer</c>).
+    /// </summary>
+    private bool IsFromCurrentView(NodeId sender, ViewId viewId) =>
+        _quorumDecision?.View is { } view && view.Id == viewId && view.Contains(sender);
 
     private void RenewLease(Effects effects)
     {
