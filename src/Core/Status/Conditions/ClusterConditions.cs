@@ -86,7 +86,12 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
         return snapshot.CanSpeakForCluster ? false : null;
     }
 
-    public bool? IsStandby(NodeId node) => snapshot.CanSpeakForCluster ? GetNodeSummary(node).IsStandby : null;
+    /// <summary>
+    /// Whether the node is in standby. Only a quorum proves that the operators' decisions are current
+    /// (scenario <c>a-node-without-quorum-does-not-vouch-for-a-standby</c>).
+    /// </summary>
+    public bool? IsStandby(NodeId node) =>
+        Details.IsQuorate && snapshot.CanSpeakForCluster ? GetNodeSummary(node).IsStandby : null;
 
     /// <summary>
     /// Whether the node is fenced. A node that is fenced from the network keeps running, and does not know it.
