@@ -19,6 +19,9 @@ internal sealed class HiddenOutageChecker(IServiceTruth truth) : IPeriodicChecke
     // By resource index: when the resource's agent was last faulty during an outage.
     private readonly long[] _agentFaultyAt = new long[truth.ResourceCount];
 
+    // By resource index: the nodes on which the resource was present at its last change, with or without its storage.
+    private readonly NodeSet[] _presentOn = new NodeSet[truth.ResourceCount];
+
     // By group index: the cached results of GetTickets.
     private readonly Dictionary<int, string[]> _ticketsByGroup = [];
 
@@ -35,10 +38,17 @@ internal sealed class HiddenOutageChecker(IServiceTruth truth) : IPeriodicChecke
         for (var i = 0; i < truth.ChangedResources.Count; i++)
         {
             var index = truth.ChangedResources[i];
+            var presentOn = truth.Resource(index).PresentOn;
+            var startedOn = presentOn - _presentOn[index];
+            _presentOn[index] = presentOn;
             if (_downSince[index] is null) continue;
+
+            // A start that succeeds on a node which has just been cut from its storage begins a new, hidden outage
+            // (scenario a-late-fence-call-cuts-a-node-while-its-resource-starts).
+            var hasStartedWithoutStorage = !(startedOn - truth.ActiveOn(index)).IsEmpty;
             var resource = truth.Cluster.Resources[index];
-            if (!IsDown(truth.Cluster.Groups[truth.Cluster.FindGroupWith(resource.Id)], resource))
-                _downSince[index] = null;
+            var group = truth.Cluster.Groups[truth.Cluster.FindGroupWith(resource.Id)];
+            if (hasStartedWithoutStorage || !IsDown(group, resource)) _downSince[index] = null;
         }
 
         return null;
