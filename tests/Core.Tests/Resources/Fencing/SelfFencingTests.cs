@@ -28,7 +28,7 @@ public sealed class SelfFencingTests
         Assert.Empty(node.Take<PowerCall>());
     }
 
-    /// <summary>A node that starts on an empty disk may reuse the id of a view that the requester is still in.</summary>
+    /// <summary>A node with an empty disk may reuse the id of a view that the requester is still in.</summary>
     [Theory]
     [InlineData(1, 1)]
     [InlineData(2, 0)]
